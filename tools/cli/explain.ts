@@ -4,6 +4,8 @@ import { explain } from '../operate/explain/explain.ts';
 import { standardInputPath } from '../operate/explain/input/log-files.ts';
 import { incidentJson } from '../operate/explain/output/json.ts';
 import { incidentText } from '../operate/explain/output/text.ts';
+import { incidentVerdict } from '../operate/explain/verdict.ts';
+import { exitCodeOf } from '../base/verdict.ts';
 import { SetupError } from '../base/errors.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { runWithExitCode, createCommandParser } from './program.ts';
@@ -25,7 +27,10 @@ const program = createCommandParser('explain')
   .option('--version <version>', 'the release that wrote the logs: limits known issues to that release')
   .option('--verbose', 'also print the timeline, harmless lines, and known issues that the logs do not rule out')
   .option('--json', 'print the result as JSON')
-  .addHelpText('after', '\nTimes are shown as in the logs. Exit codes: 0, or 3 if the input is not a log.');
+  .addHelpText(
+    'after',
+    '\nTimes are shown as in the logs.\nExit codes: 0 no fault remains, 1 a likely cause or an error in the settings, 2 a cause or a loss is uncertain, 3 the input is not a log.',
+  );
 
 /**
  * Whether standard input is a pipe or file. A terminal or inherited socket is read only on request, since it may never
@@ -44,10 +49,13 @@ program.action((typed: string[], { version = null, json, verbose }: Options) =>
       throw new SetupError('Specify logs or folders, or - to paste lines (finish with Ctrl-D).');
     const paths = typed.map((argument) => (argument === standardInputPath ? argument : resolveUserPath(argument)));
     const incident = await explain(paths.length === 0 ? [standardInputPath] : paths, version);
+    const verdict = incidentVerdict(incident);
     console.log(
-      json ? JSON.stringify(incidentJson(incident), null, 2) : incidentText(incident, verbose, process.stdout),
+      json
+        ? JSON.stringify(incidentJson(incident, verdict), null, 2)
+        : incidentText(incident, verbose, process.stdout, verdict),
     );
-    return 0;
+    return exitCodeOf(verdict);
   }),
 );
 await program.parseAsync();

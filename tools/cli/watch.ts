@@ -7,6 +7,7 @@ import { watch } from '../operate/watch/watch.ts';
 import { parseNamesrvAddresses } from './doctor/live.ts';
 import { runWithExitCode, createCommandParser } from './program.ts';
 import { type CommandResult, resultText } from '../base/text/result.ts';
+import { exitCodeOf } from '../base/verdict.ts';
 import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 
 const program = createCommandParser('watch')
@@ -14,7 +15,10 @@ const program = createCommandParser('watch')
   .argument('<namesrvAddr>', 'NameServer addresses, separated by semicolons')
   .option('--json', 'print one line of JSON per event')
   .option('--probe <topic>', 'send and read one message per second on this topic, and report outages and lost messages')
-  .addHelpText('after', '\nCtrl-C stops it and prints a summary. Exit codes: 0, or 3 if it cannot start.');
+  .addHelpText(
+    'after',
+    '\nCtrl-C stops it and prints a summary.\nExit codes: 0 everything was checked, 1 the probe lost messages, 2 a server or a message could not be checked, 3 it cannot start.',
+  );
 
 program.action((namesrvAddr: string, { json = false, probe = null }: { json?: boolean; probe?: string | null }) =>
   runWithExitCode(async () => {
@@ -29,7 +33,7 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
     // Stop when the reader, such as `head`, closes the pipe.
     stdout.on('error', () => unread.abort());
     const signal = AbortSignal.any([interruptSignal(), unread.signal]);
-    const { summary, probed } = await watch({
+    const { verdict, summary, probed } = await watch({
       client,
       access,
       namesrvAddrs,
@@ -39,7 +43,14 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
       say: (line) => (view === null || !isScreen || signal.aborted ? console.error(line) : undefined),
       viewOf: () => (view = isScreen ? screenView(stdout) : lineView((line) => console.log(line), json)),
     });
-    if (json && probed !== null) console.log(probeResultJson(probed));
+    const end = {
+      time: new Date().toISOString(),
+      event: 'end',
+      about: 'watch',
+      text: summary[0],
+      outcome: verdict.outcome,
+    };
+    if (json) console.log(probed === null ? JSON.stringify(end) : probeResultJson(probed, verdict));
     const result: CommandResult = {
       verdict: summary[0]!,
       evidence: summary.slice(1),
@@ -54,7 +65,7 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
     };
     const output = json ? process.stderr : stdout;
     output.write(`\n${resultText(result, output)}\n`);
-    return 0;
+    return exitCodeOf(verdict);
   }),
 );
 await program.parseAsync();

@@ -39,7 +39,7 @@ test('explain prints causes and the timeline as text or JSON, with the known iss
 test('explain reads lines from a pipe', async () => {
   const script =
     'echo "Lock failed,MQ already started" | "$0" --disable-warning=ExperimentalWarning tools/cli/explain.ts';
-  const { stdout } = await execa('sh', ['-c', script, process.execPath], { cwd: projectRoot });
+  const { stdout } = await execa('sh', ['-c', script, process.execPath], { cwd: projectRoot, reject: false });
   assert.match(stdout, /^Likely cause: Another broker holds the lock[^]*stdin:1 /);
 });
 

@@ -47,7 +47,7 @@ async function doctor(...args: string[]) {
 
 function watched(...args: string[]) {
   const script = path.join(projectRoot, 'tools/cli/watch.ts');
-  const run = startCommand([script, ...args]);
+  const run = startCommand([script, ...args], { expectsInconclusive: true });
   let seen = '';
   run.stdout.on('data', (text) => (seen += String(text)));
   const sees = async (line: RegExp) =>
@@ -143,7 +143,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
       /\nResult: Watched for .*\nbroker-a changed its master once: now .*\n[^]*broker-a: sending stopped for /,
     );
     assert.match(seen, /^\d+ messages acknowledged: 0 lost, 0 duplicated\.$/m);
-    assert.equal(ended, 0);
+    assert.equal(ended, 2, 'the frozen broker does not respond');
 
     await cluster.resume(master);
     await cluster.kill(master);

@@ -64,12 +64,13 @@ export async function assertDrillFindsLoss(target: string): Promise<void> {
   } finally {
     end.abort();
   }
-  const { probed, summary } = await watching;
+  const { verdict, probed, summary } = await watching;
   const { acknowledged, lost, duplicated, unchecked } = probed!.groups[0]!;
   const stored = [];
   for await (const message of cluster.consume('Orders', { group: 'second', idleMs: 3000 })) stored.push(message);
   const shown = summary.join('\n');
   assert.ok(lost.length > 0, shown);
+  assert.equal(verdict.outcome, 'failed');
   assert.deepEqual([duplicated, unchecked.size], [0, 0], shown);
   // A send that was in flight at the end is stored, but not counted as acknowledged.
   assert.ok([0, 1].includes(stored.length - (acknowledged - lost.length)), `${stored.length} stored\n${shown}`);

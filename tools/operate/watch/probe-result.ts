@@ -1,5 +1,6 @@
 import { escapeUnprintable } from '../../base/text/printable.ts';
 import { countWithNoun, secondsText } from '../../base/text/units.ts';
+import type { Verdict } from '../../base/verdict.ts';
 import { localTimeText } from './events.ts';
 import type { SingleOutage } from './outages.ts';
 import type { ReadBackResult } from './read-back.ts';
@@ -19,7 +20,7 @@ const printedOutages = 20;
 const sum = (counts: Iterable<number>): number => [...counts].reduce((a, b) => a + b, 0);
 const isoTime = (ms: number): string => new Date(ms).toISOString();
 
-function totalsOf(groups: readonly ReadBackResult[]) {
+export function totalsOf(groups: readonly ReadBackResult[]) {
   return {
     acknowledged: sum(groups.map(({ acknowledged }) => acknowledged)),
     lost: sum(groups.map(({ lost }) => lost.length)),
@@ -60,12 +61,13 @@ export function probeResultLines({ groups, outages, omittedOutages }: ProbeResul
   ].map(escapeUnprintable);
 }
 
-export function probeResultJson({ atMs, groups, outages, omittedOutages }: ProbeResult): string {
+export function probeResultJson({ atMs, groups, outages, omittedOutages }: ProbeResult, { outcome }: Verdict): string {
   return JSON.stringify({
     time: isoTime(atMs),
     event: 'summary',
     about: 'probe',
     text: totalsText(groups),
+    outcome,
     ...totalsOf(groups),
     groups: groups.map((group) => ({
       group: group.group,

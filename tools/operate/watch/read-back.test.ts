@@ -90,7 +90,10 @@ test('an unreachable master gives no count of lost messages', async () => {
 test('a message that is stored twice is counted as duplicated', async () => {
   const { state, check } = queueWith(3);
   state.stored.push(state.stored[1]!);
-  const json = probeResultJson({ atMs: 0, groups: [await check()], outages: [], omittedOutages: 0 });
+  const json = probeResultJson(
+    { atMs: 0, groups: [await check()], outages: [], omittedOutages: 0 },
+    { outcome: 'passed' },
+  );
   assert.partialDeepStrictEqual(JSON.parse(json), {
     event: 'summary',
     acknowledged: 3,

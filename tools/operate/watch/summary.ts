@@ -4,7 +4,8 @@ import { allServers, isResponding, type Snapshot } from '../../model/cluster/sna
 import { type UncheckedItem, uncheckedKey } from '../../model/cluster/unchecked.ts';
 import type { WatchEvent } from './events.ts';
 import { type ProbeOutage } from './outages.ts';
-import { secondsText } from '../../base/text/units.ts';
+import { countWithNoun, secondsText } from '../../base/text/units.ts';
+import type { WatchVerdict } from './verdict.ts';
 
 /** Counts the events of a `watch` run. The events themselves are not kept, because `watch` can run for weeks. */
 export class EventTally {
@@ -36,6 +37,7 @@ export function watchSummary(
   last: Snapshot,
   { events, masters, unchecked }: EventTally,
   outages: readonly ProbeOutage[] | null,
+  { lost, isIncomplete }: WatchVerdict,
 ): string[] {
   const changes = groupsOf(last).flatMap(({ name, master, record }) => {
     const count = masters.get(name);
@@ -60,10 +62,12 @@ export function watchSummary(
   const gaps = Array.from(unchecked, ([key, { subject, what, reason }]) => {
     return `Not checked${lasting.has(key) ? '' : ' for part of the time'}: ${subject} (${what}: ${reason})`;
   });
-  const incomplete = gaps.length + silent.length > 0 ? ' The check is incomplete.' : '';
+  const loss =
+    lost === 0 ? '' : ` ${countWithNoun(lost, 'acknowledged message was', 'acknowledged messages were')} lost.`;
+  const incomplete = isIncomplete ? ' The check is incomplete.' : '';
   const wasRead = ![...unchecked.values()].some(({ what }) => what === 'reading');
   return [
-    `Watched for ${secondsText(watchedMs)}: ${count}.${incomplete}`,
+    `Watched for ${secondsText(watchedMs)}: ${count}.${loss}${incomplete}`,
     ...changes,
     ...(silent.length === 0 ? [] : [`No response from ${[...new Set(silent)].join(', ')}.`]),
     ...gaps,

@@ -22,6 +22,8 @@ import { watchSummary, EventTally } from './summary.ts';
 import { lineView as printed, screenView } from './view.ts';
 import { watch } from './watch.ts';
 
+const passed = { outcome: 'passed', lost: 0, isIncomplete: false } as const;
+
 const masterAddress = '10.0.1.1:10911';
 const slaveAddress = '10.0.1.2:10911';
 const endingAt = (offset: number) => ({ logEnd: { offset, sinceMs: 0, atMs: 0 } });
@@ -143,7 +145,7 @@ test('an outage lasts from the first failed attempt to the next successful one',
   outages.add(tried(4000, 'no master'));
   const events = eventsBetween(snapshot(), snapshot({ master: slaveAddress, epoch: 7 }));
   assert.deepEqual(
-    watchSummary(9000, snapshot({ master: slaveAddress, epoch: 7 }), tallyOf(events), outages.all(9000)),
+    watchSummary(9000, snapshot({ master: slaveAddress, epoch: 7 }), tallyOf(events), outages.all(9000), passed),
     [
       'Watched for 9.0 s: 1 event.',
       `broker-a changed its master once: now ${slaveAddress}, epoch 7.`,
@@ -165,7 +167,7 @@ test('a group that returns read-only after a failure is reported as such, once',
     heard.map(({ facts }) => facts.cause),
     ['error', 'not-writable'],
   );
-  const lines = watchSummary(3000, snapshot(), new EventTally(), outages.all(3000));
+  const lines = watchSummary(3000, snapshot(), new EventTally(), outages.all(3000), passed);
   assert.equal(lines.at(-1), 'broker-a: sending has been stopped for 3.0 s: no writable queue.');
 });
 
@@ -220,7 +222,9 @@ test('control characters from servers are escaped in all output', () => {
   assert.deepEqual(shownOn(80, 24, now).commands, shownOn(80, 24, snapshot()).commands);
   const all: string[] = [];
   printed((line) => all.push(line), false).show(now, eventsBetween(emptySnapshot, now));
-  all.push(...watchSummary(1000, now, tallyOf(eventsBetween(snapshot({ name, master: slaveAddress }), now)), []));
+  all.push(
+    ...watchSummary(1000, now, tallyOf(eventsBetween(snapshot({ name, master: slaveAddress }), now)), [], passed),
+  );
   assert.match(all.join(''), /broker\\u001b\[2J/);
   assert.doesNotMatch(all.join(''), /\p{Cc}/u);
 });
@@ -235,7 +239,7 @@ test('a thousand repeated failovers and outages are summarized in a few lines', 
     outages.add({ ...attempt, failure: { cause: 'no-master', text: 'no master' } });
     outages.add({ ...attempt, failure: null });
   }
-  assert.deepEqual(watchSummary(9000, now, tally, outages.all(9000)), [
+  assert.deepEqual(watchSummary(9000, now, tally, outages.all(9000), passed), [
     'Watched for 9.0 s: 1000 events.',
     `broker-a changed its master 1000 times: now ${slaveAddress}, epoch 7.`,
     'broker-a: sending stopped 1000 times, for 499.5 s in total (longest: 1.0 s).',

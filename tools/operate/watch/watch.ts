@@ -13,6 +13,7 @@ import { eventsBetween, type WatchEvent } from './events.ts';
 import { OutageTracker } from './outages.ts';
 import { type ProbeResult, probeResultLines } from './probe-result.ts';
 import { watchSummary, EventTally } from './summary.ts';
+import { type WatchVerdict, watchVerdict } from './verdict.ts';
 import type { WatchView } from './view.ts';
 
 export interface WatchOptions {
@@ -28,6 +29,7 @@ export interface WatchOptions {
 }
 
 export interface WatchResult {
+  readonly verdict: WatchVerdict;
   readonly summary: readonly string[];
   /** What the probe found; null if there was no probe. */
   readonly probed: ProbeResult | null;
@@ -92,12 +94,12 @@ export async function watch({
     view.end();
   }
   const endMs = Date.now();
-  const summary = watchSummary(endMs - beganMs, now, tally, probe === null ? null : outages.all(endMs));
-  if (probe === null) return { summary, probed: null };
-  const each = outages.each(endMs);
-  say('Reading back the acknowledged messages …');
-  const probed = { atMs: endMs, ...each, groups: await probe.readBack() };
-  return { summary: [...summary, ...probeResultLines(probed)], probed };
+  const stops = probe && outages.all(endMs);
+  if (probe !== null) say('Reading back the acknowledged messages …');
+  const probed = probe && { atMs: endMs, ...outages.each(endMs), groups: await probe.readBack() };
+  const verdict = watchVerdict(now, tally, probed);
+  const summary = watchSummary(endMs - beganMs, now, tally, stops, verdict);
+  return { verdict, summary: probed === null ? summary : [...summary, ...probeResultLines(probed)], probed };
 }
 
 function unknownSyncStates(snapshot: Snapshot): UncheckedItem[] {

@@ -5,6 +5,7 @@ import type { Finding } from '../../doctor/diagnose.ts';
 import type { Incident } from '../explain.ts';
 import type { LogOccurrences } from '../input/quote.ts';
 import { clockTimeText, dateText, type LoggedEvent } from '../timeline/cluster-logs.ts';
+import { incidentVerdict } from '../verdict.ts';
 
 /**
  * Builds the output of `--json`. Its times have no time zone, like those in the logs. `candidates` are the causes of a
@@ -12,11 +13,12 @@ import { clockTimeText, dateText, type LoggedEvent } from '../timeline/cluster-l
  * `otherLosses` are log truncations by unidentified brokers. `traces` has the first occurrence of each loss trace for
  * each broker.
  */
-export function incidentJson(incident: Incident) {
+export function incidentJson(incident: Incident, verdict = incidentVerdict(incident)) {
   const { causes, notices, groups, clocks, formats } = incident;
   const roots = [...causes, ...notices];
   const symptoms = [...roots, ...roots.flatMap(({ consequences }) => consequences)];
   return {
+    outcome: verdict.outcome,
     causes: causes.map((cause) =>
       Object.assign(symptom(cause), {
         certainty: cause.certainty,

@@ -3,6 +3,7 @@ import { clusterTestSuggestion } from '../../../base/text/cluster-offer.ts';
 import { toPrintableLine } from '../../../base/text/one-line.ts';
 import type { CommandResult, NextStep } from '../../../base/text/result.ts';
 import { countWithNoun } from '../../../base/text/units.ts';
+import type { Verdict } from '../../../base/verdict.ts';
 import { causeText } from '../diagnosis/advice.ts';
 import { logLocationHint } from '../diagnosis/missing-logs.ts';
 import type { Incident } from '../explain.ts';
@@ -10,7 +11,7 @@ import { hasOutage } from '../timeline/timeline.ts';
 import { groupSummary } from './timeline-text.ts';
 import type { Certainty } from '../diagnosis/causes.ts';
 
-export function incidentResult(incident: Incident, isVerbose: boolean): CommandResult {
+export function incidentResult(incident: Incident, verdict: Verdict, isVerbose: boolean): CommandResult {
   const { causes, groups, missingLogs, recognizedFiles, version } = incident;
   const outages = groups.filter(hasOutage);
   const quiet = groups.filter((group) => !hasOutage(group));
@@ -19,9 +20,9 @@ export function incidentResult(incident: Incident, isVerbose: boolean): CommandR
   // Unless a cause is likely, list the failovers first, because they are facts and the causes are only guesses.
   const answers = causes[0]?.certainty === 'likely' ? [...cause, ...events] : [...events, ...cause];
   const none = recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';
-  const [verdict = none, ...rest] = [...answers, ...lossLines(incident)];
+  const [answer = none, ...rest] = [...answers, ...lossLines(incident)];
   return {
-    verdict,
+    verdict: [answer, ...conclusionOf(incident, verdict)].join(' '),
     evidence: [
       ...rest,
       ...quiet.map(groupSummary),
@@ -35,6 +36,12 @@ export function incidentResult(incident: Incident, isVerbose: boolean): CommandR
     ],
     next: nextStep(incident),
   };
+}
+
+/** What the first answer does not say about the verdict. A likely cause says it all. */
+function conclusionOf({ causes }: Incident, { outcome }: Verdict): string[] {
+  if (outcome === 'undecided') return ['The diagnosis is inconclusive.'];
+  return outcome === 'failed' && causes[0]?.certainty !== 'likely' ? ['A fault remains.'] : [];
 }
 
 const leads: Readonly<Record<Certainty, string>> = {

@@ -23,6 +23,7 @@ import {
 } from './layout.ts';
 import { timelineSections } from './timeline-text.ts';
 import { resultText } from '../../../base/text/result.ts';
+import { incidentVerdict } from '../verdict.ts';
 import { incidentResult } from './result.ts';
 
 const detailedMax = 3;
@@ -35,7 +36,12 @@ const noticeMax = 90;
  * Formats the text report of `explain`.\n@param isVerbose adds the timeline, the harmless lines, and the known issues
  * that the input neither shows nor rules out
  */
-export function incidentText(incident: Incident, isVerbose = false, terminal?: NodeJS.WriteStream): string {
+export function incidentText(
+  incident: Incident,
+  isVerbose = false,
+  terminal?: NodeJS.WriteStream,
+  verdict = incidentVerdict(incident),
+): string {
   const { causes, groups, notices, traces, unchecked } = incident;
   const isAnswered = causes.length > 0 || groups.some(hasOutage);
   // Choose the causes to show in detail. If there was an outage, show only the likely ones, so that guesses do not push
@@ -70,7 +76,7 @@ export function incidentText(incident: Incident, isVerbose = false, terminal?: N
     noticesSection('Probably harmless', true),
     formatSection('Not recognized', notUnderstood(incident, isVerbose, isAnswered)),
   ];
-  return resultText({ ...incidentResult(incident, isVerbose), details }, terminal);
+  return resultText({ ...incidentResult(incident, verdict, isVerbose), details }, terminal);
 }
 
 /**
