@@ -8,7 +8,9 @@ import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
 import { patchedIssues } from '../lab/targets/build-issues.ts';
 import { selectFixes } from '../lab/targets/fixes.ts';
 import { campaignName } from '../suite/campaign/journal.ts';
-import { campaignExitCode, campaignNextStep, campaignSummary } from '../suite/campaign/outcome.ts';
+import { campaignNextStep, campaignSummary } from '../suite/campaign/outcome.ts';
+import { campaignVerdict } from '../suite/campaign/verdict.ts';
+import { exitCodeOf, type Verdict } from '../base/verdict.ts';
 import { compareVariants, measureVariants, readConfigVariants } from '../suite/campaign/variants.ts';
 import { createScreen } from '../suite/conformance/output/screen.ts';
 import { interruptedExitCode, interruptSignal, untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
@@ -23,7 +25,7 @@ import { runFailovers, selectedFailoverCells, addFailoverOptions } from './campa
 import { createCommandParser, groupOptionsInHelp, printError } from './program.ts';
 import { lockCampaignFolder } from '../lab/machine/held-folder.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
-import { type CampaignOptions, formatCampaignArguments } from './campaign/campaign-options.ts';
+import { type CampaignOptions, formatCampaignArguments, readCampaignTerms } from './campaign/campaign-options.ts';
 import {
   gateTimeLimitSeconds,
   runSimulatedCampaign,
@@ -65,22 +67,23 @@ const program = createCommandParser('campaign')
     '--name <campaign>',
     "name of the campaign's folder; an existing campaign is resumed (default: the current time)",
   )
+  .option('--known-failing <file>', 'the known issues that do not fail the campaign, as in conformance')
   .addHelpText(
     'after',
-    '\nExit codes: 0 nothing new found, 1 violations, 2 no result or unexplained missing messages, 3 usage or setup error.',
+    '\nExit codes: 0 passed, 1 a check failed or messages were lost, 2 inconclusive, 3 usage or setup error.',
   );
 
 addSimulationOptions(program);
 addFailoverOptions(program);
 
 groupOptionsInHelp(program, {
-  'Common options': '--target --for --name --seed',
+  'Common options': '--target --for --name --seed --known-failing',
   'Your own cluster': '--conf --against --from',
-  Simulation: '--simulated --replay --faults --fail-on --baseline --known-failing',
+  Simulation: '--simulated --replay --faults --fail-on --baseline',
   'The failover table': '--failovers --row --events --without',
 });
 
-async function campaign(options: CampaignOptions): Promise<number> {
+async function campaign(options: CampaignOptions): Promise<Verdict> {
   const { seed, conf, against, parallel = null, shard = null } = options;
   if (against !== undefined && conf === undefined)
     throw new SetupError('--against needs --conf: it compares two folders.');
@@ -94,8 +97,9 @@ async function campaign(options: CampaignOptions): Promise<number> {
       { interrupted, skipsSearch },
     );
   }
-  if ((options.replay ?? options.knownFailing ?? options.failOn ?? options.baseline ?? options.faults) !== undefined)
-    throw new SetupError('--replay, --faults, --fail-on, --baseline and --known-failing need --simulated.');
+  if ((options.replay ?? options.failOn ?? options.baseline ?? options.faults) !== undefined)
+    throw new SetupError('--replay, --faults, --fail-on and --baseline need --simulated.');
+  const terms = readCampaignTerms(options);
   const variants = readConfigVariants([conf, against].filter((typed) => typed !== undefined));
   const target = await resolveTargets(options.target);
   const targets = parseTargets(target);
@@ -113,7 +117,12 @@ async function campaign(options: CampaignOptions): Promise<number> {
   const again = switchlabCommand('campaign', formatCampaignArguments({ ...options, ...origin, target, name }));
   if (cells !== null) {
     const until = { stop: interrupted, endMs: Date.now() + options.for * 1000 };
-    return await runFailovers(cells, { ...stage, ...until, profile: profile!, campaign: name }, again);
+    return await runFailovers(
+      cells,
+      { ...stage, ...until, profile: profile!, campaign: name },
+      again,
+      terms.knownFailing,
+    );
   }
   const speeds =
     variants.length < 2 ? new Map() : await measureVariants(variants, { ...stage, campaign: name, stop: interrupted });
@@ -131,15 +140,16 @@ async function campaign(options: CampaignOptions): Promise<number> {
     variants.length === 0
       ? failoverCostSummary(entries.flatMap(({ masters }) => masters))
       : compareVariants(variants, entries, speeds);
-  const summary = campaignSummary(journal, cases);
+  const verdict = campaignVerdict(journal, terms);
+  const summary = campaignSummary(journal, verdict, cases);
   const outcome = resultText({
     ...summary,
     details: [cases.length === 0 ? cost : '', ...(summary.details ?? [])],
-    next: campaignNextStep(journal.findings.length > 0, again),
+    next: campaignNextStep(verdict, again),
   });
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome}\n`);
   console.log(`\n${outcome}`);
-  return campaignExitCode(journal);
+  return verdict;
 }
 
 /** Resolves and prepares the target of `--from`, and returns its name for use in scenarios. Throws `SetupError`. */
@@ -154,7 +164,7 @@ async function prepareUpgradeSource(typed: string, target: string): Promise<stri
 
 program.action(async (options: CampaignOptions) => {
   try {
-    process.exitCode = await campaign(options);
+    process.exitCode = exitCodeOf(await campaign(options));
   } catch (thrown) {
     if (!interrupted.aborted) printError(thrown);
   }

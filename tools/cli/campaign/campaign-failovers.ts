@@ -9,8 +9,14 @@ import {
   measuredLayouts,
   eventsWantedPerCell,
 } from '../../model/known-issues/failovers.ts';
+import type { KnownFailingList } from '../../model/known-issues/known-failing.ts';
+import type { Verdict } from '../../base/verdict.ts';
 import { measureFailovers, type FailoverCellsToMeasure } from '../../suite/campaign/failovers/measure.ts';
-import { failoversExitCode, describeUnexplainedFailovers } from '../../suite/campaign/failovers/outcome.ts';
+import {
+  describeUnexplainedFailovers,
+  failoversVerdict,
+  failoversVerdictText,
+} from '../../suite/campaign/failovers/outcome.ts';
 import { failoversByEventTable } from '../../suite/published/failover-tables.ts';
 import { parsePositiveInteger } from '../options/arguments.ts';
 import { type CommandResult, resultText } from '../../base/text/result.ts';
@@ -63,19 +69,21 @@ export function selectedFailoverCells({
 }
 
 /**
- * Measures the selected cells of the failover table, prints the result and returns the exit code.
+ * Measures the selected cells of the failover table, prints the result and returns the verdict.
  * @param again the command that resumes the measurement
  */
 export async function runFailovers(
   wanted: FailoverCellsToMeasure,
   options: Parameters<typeof measureFailovers>[1],
   again: string,
-): Promise<number> {
+  knownFailing?: KnownFailingList,
+): Promise<Verdict> {
   const { line, lacking } = await measureFailovers(wanted, options);
   options.screen.end();
+  const verdict = failoversVerdict(line, lacking, knownFailing);
   const result: CommandResult = {
     details: [failoversByEventTable(line).join('\n')],
-    verdict: `The measurement is ${lacking > 0 ? 'incomplete' : 'complete'}. The table has its losses and outages.`,
+    verdict: failoversVerdictText(verdict),
     evidence: describeUnexplainedFailovers(line),
     notTested: ['other layouts and settings'],
     next:
@@ -84,5 +92,5 @@ export async function runFailovers(
         : ['Compare it with docs/reference/failovers.md.'],
   };
   console.log(`\n${resultText(result, process.stdout)}`);
-  return failoversExitCode(line, lacking);
+  return verdict;
 }

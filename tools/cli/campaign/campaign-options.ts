@@ -1,5 +1,7 @@
-import { outputArguments } from '../../base/paths/user-folder.ts';
+import { outputArguments, resolveUserPath } from '../../base/paths/user-folder.ts';
 import { shellQuoted } from '../../base/text/own-command.ts';
+import { readKnownFailing } from '../../model/known-issues/known-failing.ts';
+import type { CampaignTerms } from '../../suite/campaign/verdict.ts';
 import type { FaultSet } from '../../suite/campaign/simulated/vocabulary.ts';
 import type { Shard } from '../../suite/report/types.ts';
 import type { FailoverOptions } from './campaign-failovers.ts';
@@ -23,6 +25,15 @@ export interface CampaignOptions extends FailoverOptions {
   readonly baseline?: string;
   readonly replay?: string;
   readonly knownFailing?: string;
+}
+
+/** Throws `SetupError` if the file of `--known-failing` is invalid. */
+export function readCampaignTerms({ knownFailing, failOn, conf }: CampaignOptions): CampaignTerms {
+  return {
+    knownFailing: knownFailing === undefined ? undefined : readKnownFailing(resolveUserPath(knownFailing)),
+    hasBaseline: failOn !== undefined,
+    isUsersCluster: conf !== undefined,
+  };
 }
 
 /** Converts options back into shell-quoted command-line arguments. */

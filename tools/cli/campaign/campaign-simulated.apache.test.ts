@@ -13,36 +13,22 @@ import { lastingFaultMs, configFoldersByMode } from '../../model/known-issues/si
 import { isFault } from '../../suite/campaign/action.ts';
 import { CampaignJournal } from '../../suite/campaign/journal.ts';
 import { SimulationRunner } from '../../suite/campaign/simulated/runner.ts';
-import { pairWith } from '../../suite/campaign/simulated/schedule.fixture.ts';
+import { loneMaster } from '../../suite/campaign/simulated/schedule.fixture.ts';
 import { shrinkFinding } from '../../suite/campaign/simulated/shrink-finding.ts';
 import { compareSchedule } from '../../suite/campaign/gate/compare-schedule.ts';
 
 const campaign = (output: string, ...args: string[]) =>
   startCommand(['tools/cli/switchlab.ts', 'campaign', '--simulated', '--target', '5.5.1', '--output', output, ...args]);
 
-/** The master of 5.5.1 continues alone, while its slave is elected. */
-const loneMaster = {
-  ...pairWith(
-    ['a slave', 'paused'],
-    100,
-    ['the master', 'disconnected'],
-    'check',
-    ['the master', 'disconnected'],
-    8_000,
-  ),
-  workload: { without: ['delayed', 'timer', 'transactional', 'pop'], isAlone: true },
-  pending: undefined,
-} as const;
-
 describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
-  test('a known loss fails only if it is not expected, and its patch removes it', async () => {
+  test('a known loss fails, is a violation if the list lacks it, and is removed by its patch', async () => {
     await using folder = await temporaryFolder();
     const schedule = `${folder.path}/schedule.json`;
     const expected = `${folder.path}/known-failing.txt`;
     writeFileSync(schedule, JSON.stringify(loneMaster));
     writeFileSync(expected, '');
     for (const [args, code, text] of [
-      [[], 0, /^Result: Known issues: lone-master-acknowledges/m],
+      [[], 1, /^Result: Failed by known issues .*lone-master-acknowledges/m],
       [
         ['--known-failing', expected],
         1,

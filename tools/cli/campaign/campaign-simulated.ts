@@ -24,7 +24,7 @@ import {
 import { selectFixes } from '../../lab/targets/fixes.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
 import { absoluteTargetList, parseTargetList } from '../../lab/targets/targets.ts';
-import { readKnownFailing } from '../../model/known-issues/known-failing.ts';
+import type { KnownFailingList } from '../../model/known-issues/known-failing.ts';
 import { CampaignJournal } from '../../suite/campaign/journal.ts';
 import { type ReproductionCommands, readStory, writeEvidence } from '../../suite/campaign/simulated/evidence.ts';
 import { generateSchedule, simulatedSearchSpace } from '../../suite/campaign/simulated/generate.ts';
@@ -32,21 +32,22 @@ import { SimulationRunner, type SimulatedSetup } from '../../suite/campaign/simu
 import { readSchedule } from '../../suite/campaign/simulated/schedule-file.ts';
 import { searchInSimulation } from '../../suite/campaign/simulated/search.ts';
 import { generateSearchSchedules } from '../../suite/campaign/simulated/seeds.ts';
-import { simulatedExitCode, simulatedSummary } from '../../suite/campaign/simulated/summary.ts';
+import { simulatedSummary } from '../../suite/campaign/simulated/summary.ts';
 import { readUserCluster } from '../../suite/campaign/simulated/user-cluster.ts';
 import { simulatedIssuesOf } from '../../model/known-issues/simulated-issues.ts';
 import { faultSets, simulatedProfiles, type SimulatedSchedule } from '../../suite/campaign/simulated/vocabulary.ts';
 import { runFolderOf } from '../../suite/conformance/finish.ts';
 import { hardwareText, switchlabCommit } from '../../suite/conformance/provenance.ts';
 import { createScreen } from '../../suite/conformance/output/screen.ts';
-import { type CampaignOptions, formatCampaignArguments } from './campaign-options.ts';
+import { type CampaignOptions, formatCampaignArguments, readCampaignTerms } from './campaign-options.ts';
 import { replayResult } from '../../suite/campaign/simulated/replay-result.ts';
-import { replayExitCodes } from '../../suite/campaign/simulated/verdict.ts';
+import { campaignVerdict } from '../../suite/campaign/verdict.ts';
+import type { Verdict } from '../../base/verdict.ts';
 import { type GatedBuild, falseAlarmLevelPerShard, runGate } from '../../suite/campaign/gate/gate.ts';
 import type { ScenarioCommand } from '../../suite/campaign/gate/scenario-cases.ts';
 import {
   comparedBuildsLines,
-  gateExitCode,
+  gateVerdictText,
   gateNextStep,
   gateVerdict,
   gateSummary,
@@ -88,8 +89,7 @@ export function addSimulationOptions(program: Command): void {
     .option(
       '--baseline <build>',
       'with --fail-on new: a release, a dist:<folder>, or a run whose build to use (default: the nearest release)',
-    )
-    .option('--known-failing <file>', 'with --simulated: only the known issues in this file explain failures');
+    );
 }
 
 /** The gate's time limit if `--for` is not given. A gate that does not finish in time is inconclusive. */
@@ -104,13 +104,13 @@ export function shouldRunGate({ failOn, conf, faults, profile }: CampaignOptions
 }
 
 /**
- * Runs a simulated campaign and returns the exit code. With `skipsSearch`, no random search follows the gate. Throws
+ * Runs a simulated campaign and returns its verdict. With `skipsSearch`, no random search follows the gate. Throws
  * `SetupError`.
  */
 export async function runSimulatedCampaign(
   options: CampaignOptions & { readonly name: string },
   { interrupted, skipsSearch }: { readonly interrupted: AbortSignal; readonly skipsSearch: boolean },
-): Promise<number> {
+): Promise<Verdict> {
   const {
     conf,
     faults = 'all',
@@ -120,7 +120,8 @@ export async function runSimulatedCampaign(
     shard = null,
     parallel: workers = Math.min(availableParallelism(), workersFittingInMemory(options.failOn ? 2 : 1)),
   } = options;
-  const { target, changes } = buildUnderTest(options);
+  const terms = readCampaignTerms(options);
+  const { target, changes } = buildUnderTest(options, terms.knownFailing);
   const user = conf === undefined ? undefined : readUserCluster(conf);
   const given = { ...user?.cluster, ...(profile !== undefined && { profile: simulatedProfile(profile) }) };
   const stored =
@@ -152,7 +153,13 @@ export async function runSimulatedCampaign(
   const aboutBuilds = baseline === undefined ? [] : comparedBuildsLines(buildDigest(target.jars!), baseline);
   for (const note of [...(user?.notes ?? []), ...build.notes, ...aboutBuilds]) screen.say(note);
   if (replay !== undefined)
-    return await replayOne(stored ?? generateSchedule(Number(replay), space), setup, folder, commands);
+    return await replayOne(
+      stored ?? generateSchedule(Number(replay), space),
+      setup,
+      folder,
+      commands,
+      terms.knownFailing,
+    );
   const identity = hash(
     'sha1',
     JSON.stringify([build.digest, baseline?.setup.build.digest, given, setup.issues, faults]),
@@ -186,12 +193,11 @@ export async function runSimulatedCampaign(
           interrupted,
         })
       : undefined;
-  const gateCode = gate === undefined ? 0 : gateExitCode(gate);
   const secondsLeft = options.for - (gate?.durationMs ?? 0) / 1000;
-  const isOver = skipsSearch || gateCode === 1;
+  const isOver = skipsSearch || (gate !== undefined && gateVerdict(gate).outcome === 'failed');
   const losses = [...(gate?.losses ?? [])];
   if (gate !== undefined && !isOver && !stop.aborted)
-    screen.say(`${gateVerdict(gate)} A random search uses the remaining time.`);
+    screen.say(`${gateVerdictText(gate, gateVerdict(gate))} A random search uses the remaining time.`);
   await searchInSimulation({
     ...setup,
     build: tuneBuildForDuration(secondsLeft, build),
@@ -221,37 +227,34 @@ export async function runSimulatedCampaign(
   });
   screen.end();
   const hasSearch = gate === undefined || journal.entries.length > 0;
-  const exitCodes = [gateCode, hasSearch ? simulatedExitCode(journal) : 0];
+  const ofSearch = hasSearch ? campaignVerdict(journal, terms) : undefined;
+  const verdict = gate === undefined ? ofSearch! : gateVerdict(gate, ofSearch);
   const again = (more?: Partial<CampaignOptions>) =>
     switchlabCommand('campaign', formatCampaignArguments({ ...options, ...more }));
   const next =
     gate !== undefined && !hasSearch
-      ? gateNextStep(gate, {
+      ? gateNextStep(gate, verdict, {
           again: again(skipsSearch ? { for: undefined } : {}),
           search: again({ for: gateTimeLimitSeconds }),
         })
-      : campaignNextStep(exitCodes.includes(1), again());
-  const search = hasSearch ? simulatedSummary(journal, commands) : undefined;
+      : campaignNextStep(verdict, again());
+  const search = ofSearch && simulatedSummary(journal, ofSearch, commands);
   const outcome = (isWhole: boolean) => {
     const summary =
       gate === undefined
         ? { ...search!, details: [buildOnlyLossSection(losses), ...(search!.details ?? [])] }
-        : gateSummary({ ...gate, losses }, search && { ...search, exitCode: exitCodes[1]! }, isWhole);
+        : gateSummary({ ...gate, losses }, verdict, search, isWhole);
     return resultText({ ...summary, evidence: [...aboutBuilds, ...(summary.evidence ?? [])], next });
   };
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome(true)}\n`);
   console.log(`\n${outcome(false)}`);
-  return exitCodes.includes(1) ? 1 : Math.max(...exitCodes);
+  return verdict;
 }
 
-function buildUnderTest(options: CampaignOptions) {
+function buildUnderTest(options: CampaignOptions, knownFailing?: KnownFailingList) {
   const target = pickSimulatedTarget(options.target);
   const fixes = options.fixes === undefined ? [] : selectFixes(options.fixes, [target]);
   assertSimulatable(target, fixes);
-  const knownFailing =
-    options.knownFailing === undefined
-      ? undefined
-      : readKnownFailing(path.resolve(userWorkingFolder(), options.knownFailing));
   return { target, changes: { fixes, knownFailing } };
 }
 
@@ -336,11 +339,13 @@ async function replayOne(
   setup: SimulatedSetup,
   campaign: string,
   commands: ReproductionCommands,
-): Promise<number> {
+  knownFailing?: KnownFailingList,
+): Promise<Verdict> {
   await using runner = new SimulationRunner(setup);
   const { run, ...judged } = await runner.run(schedule);
   const folder = path.join(campaign, `replay-${run?.digest}`);
   const pointers = run === undefined ? [] : writeEvidence(folder, run, commands);
-  console.log(resultText(replayResult(judged, run === undefined ? [] : readStory(folder), pointers), process.stdout));
-  return replayExitCodes[judged.verdict];
+  const result = replayResult(judged, run === undefined ? [] : readStory(folder), pointers, knownFailing);
+  console.log(resultText(result, process.stdout));
+  return result;
 }

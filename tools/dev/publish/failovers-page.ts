@@ -86,7 +86,8 @@ node tools/dev/publish/publish.ts test-results/failovers-5.5.1-pair
 The first command runs only the events that the published table and its own folder lack: ${eventsWantedPerCell.pair} of each kind for a pair, and ${eventsWantedPerCell.three} for \`three\`.
 An event takes one to three minutes. After \`--for\`, it starts no further cluster, and a part can be published. \`--row\` and \`--events\` select other
 events and numbers, and \`--without typed-topics\` measures a separate configuration. Add \`--fixes patches\` for the patched build, or name a
-distribution, such as 5.3.4, with \`--target dist:<folder>\`. The exit code is 1 after an unexplained failure, and otherwise 2 if events are lacking or messages were missing.
+distribution, such as 5.3.4, with \`--target dist:<folder>\`. The exit code is 1 if the table has a loss or a failed check, unless \`--known-failing\` lists
+its known issue, and otherwise 2 if events are lacking or messages were missing.
 `;
 }
 

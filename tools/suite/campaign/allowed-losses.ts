@@ -27,7 +27,7 @@ export function allowedLossLines(entries: readonly Entry[]): string[] {
   if (losses.length === 0) return [];
   const total = (some: typeof losses) => some.reduce((sum, { count }) => sum + count, 0);
   return [
-    `Lost as the settings allow, which fails no check: ${countWithNoun(total(losses), 'acknowledged message')}.`,
+    `Lost as the settings allow: ${countWithNoun(total(losses), 'acknowledged message')}.`,
     ...Array.from(
       Map.groupBy(losses, ({ reason }) => reason),
       ([reason, same]) =>

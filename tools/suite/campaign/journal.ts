@@ -10,6 +10,7 @@ import { type AllowedLossCounts, countAllowedLosses } from './allowed-losses.ts'
 import type { FailureCause, CauseKey } from './cause.ts';
 import { type FailoverCost, failoverCostsIn } from './cost.ts';
 import { inCurrentWording } from './former-causes.ts';
+import type { LoneLossCounts } from './gate/lone-losses.ts';
 import type { TimedProgress } from './progress.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
@@ -69,6 +70,8 @@ export interface JournalEntry extends Partial<TimedProgress> {
      * True if this schedule was compared on both builds, and the tested build was not found worse than its baseline.
      */
     readonly isInherited?: true;
+    /** Present if this schedule was compared on both builds. */
+    readonly loneLosses?: LoneLossCounts;
     readonly origin?: SimulatedOrigin;
     readonly stops?: readonly RoundWriteOutage[];
   };

@@ -2,16 +2,18 @@ import path from 'node:path';
 import { userWorkingFolder } from '../../base/paths/user-folder.ts';
 import type { CommandResult, NextStep } from '../../base/text/result.ts';
 import { countWithNoun } from '../../base/text/units.ts';
+import type { Verdict } from '../../base/verdict.ts';
 import { allowedLossLines } from './allowed-losses.ts';
 import type { FaultCase } from './enumerations.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry, Rerun } from './journal.ts';
 import { progressLines } from './progress.ts';
-import { hasNoArtificialDamage } from './search-record.ts';
+import { type CampaignVerdict, campaignVerdictText, hasUnexplainedLoss } from './verdict.ts';
 import { stepText } from './action.ts';
 
 /** Returns the summary of a campaign's results, without the suggested next step. */
 export function campaignSummary(
   { entries, findings, reruns, folder }: CampaignJournal,
+  verdict: CampaignVerdict,
   cases: readonly FaultCase[] = [],
 ): Omit<CommandResult, 'next'> {
   const undecided = entries.filter(({ verdict }) => verdict === 'inconclusive').length;
@@ -46,22 +48,21 @@ export function campaignSummary(
     ),
     found,
   ].map((lines) => lines.join('\n'));
-  const verdict = `${countWithNoun(entries.length, 'schedule')} run: ${countWithNoun(findings.length, 'violation')} found.`;
-  return { details, verdict, evidence, notTested: ['the faults and timings that the search has not reached'] };
+  const violations = `${countWithNoun(entries.length, 'schedule')} run: ${countWithNoun(findings.length, 'violation')} found.`;
+  return {
+    details,
+    verdict: campaignVerdictText(violations, verdict),
+    evidence,
+    notTested: ['the faults and timings that the search has not reached'],
+  };
 }
 
 /**
  * Returns the step to suggest to the user after a campaign.
  * @param again the command that resumes the campaign
  */
-export function campaignNextStep(hasFindings: boolean, again: string): NextStep {
-  return [`${hasFindings ? 'Read the evidence of each violation' : 'Search for longer'}. To resume:`, again];
-}
-
-/** Whether messages were missing, and neither a known issue, a finding nor artificial damage accounts for them. */
-function hasUnexplainedLoss(entry: JournalEntry): boolean {
-  const { cause, loss, missing = !cause && (loss === 'suspected' || loss === 'yes') } = entry;
-  return missing && cause?.isKnown !== false && hasNoArtificialDamage(entry);
+export function campaignNextStep({ outcome }: Verdict, again: string): NextStep {
+  return [`${outcome === 'failed' ? 'Read the evidence of each failure' : 'Search for longer'}. To resume:`, again];
 }
 
 function missingLines(entries: readonly JournalEntry[], place: (name: string) => string): string[] {
@@ -86,13 +87,6 @@ function rerunsText({ folder }: CampaignFinding, reruns: readonly Rerun[]): stri
 function failedCasesText(entries: readonly JournalEntry[]): string {
   const failed = entries.flatMap(({ cases = [] }) => cases.filter(({ result }) => result === 'failed'));
   return Array.from(new Set(failed.map(({ id }) => id)), (id) => `\n   Seen after ${id}`).join('');
-}
-
-export function campaignExitCode({ entries, findings }: Pick<CampaignJournal, 'entries' | 'findings'>): number {
-  if (findings.length > 0) return 1;
-  const hasResult = ({ verdict, faults, cause }: JournalEntry) =>
-    !['inconclusive', 'unsupported'].includes(verdict) && faults !== 0 && !cause?.isArtificial;
-  return entries.some(hasResult) && !entries.some(hasUnexplainedLoss) ? 0 : 2;
 }
 
 function findingText(

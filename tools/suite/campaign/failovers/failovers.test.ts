@@ -9,7 +9,7 @@ import type { ScenarioResult, StepResult } from '../../report/types.ts';
 import { clusterFailovers } from './journal.ts';
 import { failoversOfTableLine } from './measure.ts';
 import { deriveFailoverMeasurements } from './measurements.ts';
-import { failoversExitCode, describeUnexplainedFailovers } from './outcome.ts';
+import { describeUnexplainedFailovers, failoversVerdict } from './outcome.ts';
 import { failoverScenario, planEvents } from './plan.ts';
 import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 
@@ -146,7 +146,10 @@ test('an event with missing messages is not replaced, is named, and gives exit c
     describeUnexplainedFailovers(failovers).join(),
     /^Messages were missing \(pop-delivered\) after the event "master killed"/,
   );
-  assert.deepEqual([failoversExitCode(failovers, 0), failoversExitCode(failovers.slice(0, 1), 0)], [2, 0]);
+  assert.deepEqual(
+    [failovers, failovers.slice(0, 1)].map((events) => failoversVerdict(events, 0).outcome),
+    ['undecided', 'passed'],
+  );
 });
 
 test('allowed losses are recorded, and leave no event of their cluster clean', () => {

@@ -4,7 +4,7 @@ import { scheduleUpToFailure } from '../simulated/simulate.ts';
 import { BuildRuns } from './build-runs.ts';
 import { gateCaseForCell } from './cell-case.ts';
 import { type BuildAndBaseline, compareBuilds, type BuildComparison } from './compare.ts';
-import { buildOnlyLossLines, runLossyAttemptsOnBaseline } from './lone-losses.ts';
+import { buildOnlyLossLines, countLoneLosses, type LoneLossCounts, runLossyAttemptsOnBaseline } from './lone-losses.ts';
 import { seedOfAttempt } from './grid.ts';
 import { RunCache } from './run-cache.ts';
 import { isFarWorse, observationOfRun } from './symptoms.ts';
@@ -13,6 +13,7 @@ interface ScheduleComparison extends BuildComparison {
   readonly untested?: string;
   /** Descriptions of the runs in which only the tested build lost messages, from `buildOnlyLossLines`. */
   readonly losses: readonly string[];
+  readonly loneLosses?: LoneLossCounts;
 }
 
 /**
@@ -47,5 +48,5 @@ export async function compareSchedule(
       ? await compareBuilds([name], builds, level)
       : { worse: [], undecided: [], suspects: 0 };
   await runLossyAttemptsOnBaseline(builds);
-  return { ...comparison, untested, losses: buildOnlyLossLines(builds, folder) };
+  return { ...comparison, untested, losses: buildOnlyLossLines(builds, folder), loneLosses: countLoneLosses(builds) };
 }

@@ -16,7 +16,7 @@ import { BuildChanges } from './changes.ts';
 import type { BuildAndBaseline } from './compare.ts';
 import { differenceLines, findingLines } from './finding.ts';
 import { gridCells, seedOfAttempt } from './grid.ts';
-import { buildOnlyLossLines, lossFolder, runLossyAttemptsOnBaseline } from './lone-losses.ts';
+import { buildOnlyLossLines, countLoneLosses, lossFolder, runLossyAttemptsOnBaseline } from './lone-losses.ts';
 import { ComparisonRounds } from './rounds.ts';
 import { RunCache } from './run-cache.ts';
 import { type RequestedBuild, type ScenarioCommand, scenarioCases } from './scenario-cases.ts';
@@ -112,6 +112,7 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
     scenarios: partOf(scenarios, { done: rounds.done, leftOut }, runs),
     suspects: rounds.last.suspects,
     losses: buildOnlyLossLines(runs, path.join(options.folder, lossFolder)),
+    loneLosses: countLoneLosses(runs),
     isUnchanged: changes.isEmpty,
     ...(options.fillsCache && { cached: runs.baseline.cachedCount }),
     everywhere: changes.everywhere,

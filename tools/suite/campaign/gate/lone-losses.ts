@@ -1,5 +1,6 @@
 // Reports the runs in which only the tested build lost messages. New seeds may not reproduce such a loss, but the run's
 // original seed does.
+import { countWithNoun } from '../../../base/text/units.ts';
 import type { BuildRuns } from './build-runs.ts';
 import type { BuildAndBaseline } from './compare.ts';
 import type { RunObservation } from './symptoms.ts';
@@ -17,6 +18,31 @@ export function buildOnlyLossLines({ build, baseline }: BuildAndBaseline<BuildRu
     const lost = other === undefined ? '' : buildOnlyLossText(run, other);
     return lost === '' ? [] : `- ${name}: ${lost}\n  ${build.replayOf(name, attempt, folder)}`;
   });
+}
+
+/** For each build, the number of runs in which only that build lost messages. */
+export type LoneLossCounts = BuildAndBaseline<number>;
+
+export function countLoneLosses({ build, baseline }: BuildAndBaseline<BuildRuns>): LoneLossCounts {
+  const countOf = (runs: BuildRuns, others: BuildRuns) =>
+    runs.lossyRuns.filter(({ name, attempt, run }) => {
+      const other = others.observed(name, attempt);
+      return other !== undefined && buildOnlyLossText(run, other) !== '';
+    }).length;
+  return { build: countOf(build, baseline), baseline: countOf(baseline, build) };
+}
+
+export function sumOfLoneLosses(all: readonly LoneLossCounts[]): LoneLossCounts {
+  const sumOf = (side: keyof LoneLossCounts) => all.reduce((sum, counts) => sum + counts[side], 0);
+  return { build: sumOf('build'), baseline: sumOf('baseline') };
+}
+
+/** A harmless change shifts the timing, which moves the losses of known issues to other runs on both builds alike. */
+export const hasExcessLosses = ({ build, baseline }: LoneLossCounts): boolean => build > baseline;
+
+export function loneLossSentences({ build, baseline }: LoneLossCounts): string[] {
+  if (build === 0) return [];
+  return [`Only this build lost messages in ${countWithNoun(build, 'run')}, and only the baseline in ${baseline}.`];
 }
 
 export function buildOnlyLossSection(lines: readonly string[]): string {

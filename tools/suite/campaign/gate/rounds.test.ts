@@ -4,7 +4,7 @@ import type { SimulationRunner } from '../simulated/runner.ts';
 import { BuildRuns, type GateCase } from './build-runs.ts';
 import { BuildChanges } from './changes.ts';
 import { inventoryOf, traceOf } from './inventory.fixture.ts';
-import { buildOnlyLossLines, runLossyAttemptsOnBaseline } from './lone-losses.ts';
+import { buildOnlyLossLines, countLoneLosses, runLossyAttemptsOnBaseline } from './lone-losses.ts';
 import { ComparisonRounds } from './rounds.ts';
 import { RunCache } from './run-cache.ts';
 import type { RunObservation } from './symptoms.ts';
@@ -136,7 +136,7 @@ test('a symptom that is rare in each case, and never recurs in it, is found once
 test('a loss that only the build has is kept with its replay, although new seeds pass', async () => {
   const other = { symptoms: { 'timer-delivered': 1 }, lost: { 'timer-delivered': 1 } };
   const ofBuild: Record<string, Partial<RunObservation>> = { '1/0': loss, '1/2': other, '1/3': other, '2/0': loss };
-  const ofBaseline: typeof ofBuild = { '1/3': other, '2/0': loss };
+  const ofBaseline: typeof ofBuild = { '1/3': other, '2/0': loss, '3/0': loss };
   const { rounds, builds } = await compare(
     (cell, attempt) => ofBuild[`${cell}/${attempt}`] ?? {},
     (cell, attempt) => ofBaseline[`${cell}/${attempt}`] ?? {},
@@ -147,4 +147,5 @@ test('a loss that only the build has is kept with its replay, although new seeds
     '- 1: 2 in no-acknowledged-loss\n  replay 1/0',
     '- 1: 1 in timer-delivered\n  replay 1/2',
   ]);
+  assert.deepEqual(countLoneLosses(builds), { build: 2, baseline: 1 });
 });

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { comparedBuildsLines, gateExitCode, type GateResult, type GatePartResult, gateSummary } from './summary.ts';
+import { comparedBuildsLines, type GateResult, type GatePartResult, gateSummary, gateVerdict } from './summary.ts';
 import { resultText } from '../../../base/text/result.ts';
+import { exitCodeOf } from '../../../base/verdict.ts';
 
 const nothing: GatePartResult = {
   cases: ['a', 'b', 'c', 'd'],
@@ -10,7 +11,12 @@ const nothing: GatePartResult = {
   leftOut: [],
   untested: [],
 };
-const resultOf = ({ undecided = [], finding = [], ...grid }: Partial<GatePartResult & GateResult>) => ({
+const resultOf = ({
+  undecided = [],
+  finding = [],
+  loneLosses = { build: 0, baseline: 0 },
+  ...grid
+}: Partial<GatePartResult & GateResult>) => ({
   undecided,
   finding,
   suspects: 0,
@@ -20,13 +26,14 @@ const resultOf = ({ undecided = [], finding = [], ...grid }: Partial<GatePartRes
   grid: { ...nothing, ...grid },
   scenarios: { ...nothing, cases: [] },
   losses: [],
+  loneLosses,
   isUnchanged: false,
   everywhere: [],
   unusedMethods: ['x.Y.z'],
 });
 const missed = (name: string) => ({ name, reason: 'The group did not reach the state.' });
 const unsupported = (name: string) => ({ name, reason: 'It needs real processes.', isUnsupported: true as const });
-const textOf = (result: GateResult) => resultText({ ...gateSummary(result), next: [''] });
+const textOf = (result: GateResult) => resultText({ ...gateSummary(result, gateVerdict(result)), next: [''] });
 
 for (const [what, part, exitCode] of [
   ['all cases compared', { compared: nothing.cases }, 0],
@@ -39,9 +46,11 @@ for (const [what, part, exitCode] of [
   ['half of its cases without a result', { compared: ['a', 'b'], untested: ['c', 'd'].map(missed) }, 2],
   ['no case that can be simulated', { untested: nothing.cases.map(unsupported) }, 2],
   ['an undecided suspect', { compared: nothing.cases, undecided: ['lost'] }, 2],
+  ['a loss that only the build has', { compared: nothing.cases, loneLosses: { build: 1, baseline: 0 } }, 2],
+  ['as many such losses on the baseline', { compared: nothing.cases, loneLosses: { build: 2, baseline: 2 } }, 0],
 ] as const)
   test(`a comparison with ${what} has exit code ${exitCode}`, () => {
-    assert.equal(gateExitCode(resultOf(part)), exitCode);
+    assert.equal(exitCodeOf(gateVerdict(resultOf(part))), exitCode);
   });
 
 test('a run whose time ended says what it covered', () => {
@@ -70,7 +79,11 @@ test('a change that no case executes is called untested, and equal builds are ca
 test('every loss that only the build has is printed, above a finding and also without one', () => {
   const losses = Array.from({ length: 30 }, (_, i) => `- case ${i}`);
   for (const finding of [[], ['The finding']]) {
-    const text = textOf({ ...resultOf({ compared: nothing.cases, finding }), losses });
+    const text = textOf({
+      ...resultOf({ compared: nothing.cases, finding }),
+      losses,
+      loneLosses: { build: 30, baseline: 0 },
+    });
     assert.ok(text.includes([losses.join('\n'), ...finding].join('\n\n')));
     assert.match(text, /Only this build lost messages in 30 runs/);
   }
@@ -85,8 +98,9 @@ test('the result has the digests of both builds, and says if they are equal', ()
 });
 
 test('a finding of the random search decides the verdict, although the grid found nothing', () => {
+  const result = resultOf({ compared: ['a'] });
   assert.match(
-    gateSummary(resultOf({ compared: ['a'] }), { verdict: '', exitCode: 1 }).verdict,
+    gateSummary(result, gateVerdict(result, { outcome: 'failed' }), { verdict: '' }).verdict,
     /^This build is worse/,
   );
 });

@@ -1,6 +1,7 @@
 import { countWithNoun, durationText } from '../../../base/text/units.ts';
 import type { CommandResult, NextStep } from '../../../base/text/result.ts';
-import { buildOnlyLossSection } from './lone-losses.ts';
+import { type Outcome, type Verdict, worstOutcome } from '../../../base/verdict.ts';
+import { buildOnlyLossSection, hasExcessLosses, type LoneLossCounts, loneLossSentences } from './lone-losses.ts';
 
 /** A case that ran, but tested nothing on one of the builds. */
 export interface UntestedCase {
@@ -34,6 +35,7 @@ export interface GateResult {
   readonly finding: readonly string[];
   /** A text for each run in which only the build lost messages. */
   readonly losses: readonly string[];
+  readonly loneLosses: LoneLossCounts;
   readonly durationMs: number;
   readonly wasInterrupted: boolean;
   /** True if the builds differ in no instruction, declaration, resource or library. */
@@ -56,14 +58,18 @@ const namesShown = 5;
 const untestedShareMax = 0.25;
 
 /**
- * Returns 1 if the build is worse than the baseline, 2 if the comparison is inconclusive, and otherwise 0.
- * @param ofSearch the exit code of the random search
+ * Fails if the build is worse than the baseline.
+ * @param search the verdict of the random search, if it ran
  */
-export function gateExitCode({ grid, scenarios, undecided, finding }: GateResult, ofSearch = 0): 0 | 1 | 2 {
-  if (finding.length > 0 || ofSearch === 1) return 1;
-  if (undecided.length > 0 || ofSearch === 2) return 2;
-  if (testedIn(grid) + testedIn(scenarios) === 0) return 2;
-  return isFinished(grid) && isFinished(scenarios) ? 0 : 2;
+export function gateVerdict(result: GateResult, search?: Verdict): Verdict {
+  return { outcome: worstOutcome([outcomeOf(result), search?.outcome ?? 'passed']) };
+}
+
+function outcomeOf({ grid, scenarios, undecided, finding, loneLosses }: GateResult): Outcome {
+  if (finding.length > 0) return 'failed';
+  if (undecided.length > 0 || hasExcessLosses(loneLosses)) return 'undecided';
+  if (testedIn(grid) + testedIn(scenarios) === 0) return 'undecided';
+  return isFinished(grid) && isFinished(scenarios) ? 'passed' : 'undecided';
 }
 
 const testedIn = ({ compared, leftOut }: GatePartResult) => compared.length + leftOut.length;
@@ -78,13 +84,13 @@ function casesLeftIn({ cases, compared, leftOut, untested }: GatePartResult): st
   return cases.filter((name) => !ran.has(name));
 }
 
-export function gateVerdict(result: GateResult, ofSearch?: number): string {
+export function gateVerdictText(result: GateResult, { outcome }: Verdict): string {
   const { baseline } = result;
-  return [
-    passText(result),
-    `This build is worse than ${baseline}, in simulation.`,
-    `The comparison with ${baseline} is inconclusive.`,
-  ][gateExitCode(result, ofSearch)]!;
+  return {
+    passed: passText(result),
+    failed: `This build is worse than ${baseline}, in simulation.`,
+    undecided: `The comparison with ${baseline} is inconclusive.`,
+  }[outcome];
 }
 
 function passText({ baseline, grid, scenarios, isUnchanged }: GateResult): string {
@@ -98,15 +104,15 @@ function passText({ baseline, grid, scenarios, isUnchanged }: GateResult): strin
  * Returns the next step to suggest after a gate run without a random search.
  * @param commands `again` repeats the run, and `search` adds the random search to it
  */
-export function gateNextStep(result: GateResult, { again, search }: Record<'again' | 'search', string>): NextStep {
-  const steps: NextStep[] = [
-    ['To also search at random for an hour:', search],
-    ['Look for the cause in the changes above. To compare again after a fix:', again],
-    ['Resolve what is listed above. To continue:', again],
-  ];
-  if (gateExitCode(result) === 0 && result.losses.length > 0)
-    return ['Replay the losses above. To also search at random for an hour:', search];
-  return steps[gateExitCode(result)]!;
+export function gateNextStep(
+  { loneLosses }: GateResult,
+  { outcome }: Verdict,
+  { again, search }: Record<'again' | 'search', string>,
+): NextStep {
+  if (outcome === 'failed') return ['Look for the cause in the changes above. To compare again after a fix:', again];
+  const replay = loneLosses.build > 0 ? 'Replay the losses above. ' : '';
+  if (outcome === 'undecided') return [`${replay || 'Resolve what is listed above. '}To continue:`, again];
+  return [`${replay}To also search at random for an hour:`, search];
 }
 
 /**
@@ -131,11 +137,7 @@ type Summary = Omit<CommandResult, 'next'>;
  * @param search the result of the random search, if it ran
  * @param isWhole if true, lists every case and method instead of the first few
  */
-export function gateSummary(
-  result: GateResult,
-  search?: Summary & { readonly exitCode: number },
-  isWhole = false,
-): Summary {
+export function gateSummary(result: GateResult, verdict: Verdict, search?: Summary, isWhole = false): Summary {
   const { grid, scenarios, suspects, undecided, finding, losses, durationMs, everywhere, cached } = result;
   const list = (title: string, names: readonly string[]) => {
     const shown = isWhole ? names : names.slice(0, namesShown);
@@ -165,14 +167,12 @@ export function gateSummary(
       finding.join('\n'),
       ...(search?.details ?? []),
     ],
-    verdict: gateVerdict(result, search?.exitCode),
+    verdict: gateVerdictText(result, verdict),
     evidence: [
       `Compared: ${grid.compared.length} of ${countWithNoun(grid.cases.length, 'test')} of the grid, and ${scenarios.compared.length} of ${countWithNoun(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Repeated with new seeds: ${countWithNoun(suspects, 'symptom')} that looked worse.`,
       `With the baseline's history: ${total('equal')} of these. Left out, because they execute no change: ${total('leftOut')}.`,
       ...(cached === undefined ? [] : [`The cache has ${countWithNoun(cached, 'run')} of the baseline.`]),
-      ...(losses.length === 0
-        ? []
-        : [`Only this build lost messages in ${countWithNoun(losses.length, 'run')}, listed above.`]),
+      ...loneLossSentences(result.loneLosses),
       ...(search === undefined ? [] : [`Random search: ${search.verdict}`, ...(search.evidence ?? [])]),
     ],
     notTested: [

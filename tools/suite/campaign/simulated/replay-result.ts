@@ -1,4 +1,7 @@
 import type { CommandResult } from '../../../base/text/result.ts';
+import type { Verdict } from '../../../base/verdict.ts';
+import type { KnownFailingList } from '../../../model/known-issues/known-failing.ts';
+import { unexcusedAmong, unexcusedIssuesSentences } from '../verdict.ts';
 import type { SimulatedVerdict } from './verdict.ts';
 
 const advice: Readonly<Record<SimulatedVerdict['verdict'], string>> = {
@@ -8,19 +11,24 @@ const advice: Readonly<Record<SimulatedVerdict['verdict'], string>> = {
   inconclusive: 'Remove the cause, and replay it again.',
 };
 
+const outcomes = { pass: 'passed', deviates: 'passed', fail: 'failed', inconclusive: 'undecided' } as const;
+
 /**
- * Returns the final output of `campaign --replay`.\n@param pointers the lines of `story` that say where the logs are
- * and how to repeat the run
+ * Returns the verdict and the final output of `campaign --replay`.
+ * @param pointers the lines of `story` that say where the logs are and how to repeat the run
  */
 export function replayResult(
-  { verdict, cause, error }: SimulatedVerdict,
+  { verdict, cause, error, knownIssues = [] }: SimulatedVerdict,
   story: readonly string[],
   pointers: readonly string[],
-): CommandResult {
+  knownFailing?: KnownFailingList,
+): CommandResult & Verdict {
+  const unexcused = verdict === 'deviates' ? unexcusedAmong(knownIssues, knownFailing) : [];
   const finding = cause && `${cause.isKnown ? 'Known issues' : 'Seen in simulation'}: ${cause.text}`;
   return {
+    outcome: unexcused.length > 0 ? 'failed' : outcomes[verdict],
     details: [story.filter((line) => !pointers.includes(line)).join('\n')],
-    verdict: error ?? finding ?? 'Every check passed.',
+    verdict: error ?? unexcusedIssuesSentences(unexcused)[0] ?? finding ?? 'Every check passed.',
     notTested: ['real processes', 'other seeds'],
     next: [advice[verdict], ...pointers],
   };

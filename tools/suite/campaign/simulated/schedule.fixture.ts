@@ -20,3 +20,17 @@ export function pairWith(...steps: (readonly [who: string, fault: FaultName] | n
     actions: steps.map(actionOf),
   };
 }
+
+/** The master of 5.5.1 continues alone, while its slave is elected. */
+export const loneMaster = {
+  ...pairWith(
+    ['a slave', 'paused'],
+    100,
+    ['the master', 'disconnected'],
+    'check',
+    ['the master', 'disconnected'],
+    8_000,
+  ),
+  workload: { without: ['delayed', 'timer', 'transactional', 'pop'], isAlone: true },
+  pending: undefined,
+} as const;

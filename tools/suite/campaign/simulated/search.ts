@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { countWithNoun } from '../../../base/text/units.ts';
 import { isDivergence, isLoss } from '../../../lab/judge/checks.ts';
 import type { Screen } from '../../conformance/output/screen.ts';
-import type { CampaignFinding, CampaignJournal, SimulatedOrigin } from '../journal.ts';
+import type { CampaignFinding, CampaignJournal, JournalEntry, SimulatedOrigin } from '../journal.ts';
 import { type ReproductionCommands, writeEvidence } from './evidence.ts';
 import { type JudgedRun, SimulationRunner, type SimulatedSetup } from './runner.ts';
 import { shouldShrink, shrinkFinding } from './shrink-finding.ts';
@@ -32,7 +32,9 @@ interface SearchOptions extends SimulatedSetup {
   readonly screen: Screen;
 }
 
-type ComparedRun = JudgedRun & Pick<CampaignFinding, 'comparison'> & { readonly isInherited?: true };
+type ComparedRun = JudgedRun &
+  Pick<CampaignFinding, 'comparison'> &
+  Pick<NonNullable<JournalEntry['simulated']>, 'isInherited' | 'loneLosses'>;
 
 /**
  * To test determinism, one schedule in this many is replayed after the schedule that follows it, starting with each
@@ -99,7 +101,7 @@ class Search {
     const simulated = await runner.run(schedule);
     const judged: ComparedRun =
       ofBaseline === undefined ? simulated : await this.#compared(simulated, runner, ofBaseline);
-    const { run, isInherited, comparison: _lines, trace: _trace, ...verdict } = judged;
+    const { run, isInherited, loneLosses, comparison: _lines, trace: _trace, ...verdict } = judged;
     const { violations = [], played = [], sends = [], digest, unchecked, allowed, allowedAfter } = run ?? {};
     const injected = injectedFaultKinds(played);
     const finding = verdict.verdict === 'fail' && !isInherited ? this.#findingFor(judged) : undefined;
@@ -116,6 +118,7 @@ class Search {
         origin,
         stops: longestWriteOutages(schedule.actions, played, sends),
         ...(isInherited && { isInherited }),
+        loneLosses,
       },
       masters: [],
       cases: [],
@@ -151,7 +154,7 @@ class Search {
       (thrown: unknown) => {
         // An interruption must not discard a failure that has already been seen.
         if (interrupted?.aborted && verdict === 'fail')
-          return { worse: [], undecided: [], losses: [], untested: 'It was interrupted.' };
+          return { worse: [], undecided: [], losses: [], loneLosses: undefined, untested: 'It was interrupted.' };
         throw thrown;
       },
     );
@@ -161,6 +164,7 @@ class Search {
     if (worst === undefined)
       return {
         ...judged,
+        loneLosses: comparison.loneLosses,
         ...(verdict === 'fail' && { isInherited: true }),
         ...(comparison.untested && { error: `The baseline has no result. ${comparison.untested}` }),
         ...(open && { error: `Possibly worse than the baseline: ${differenceLines(open)[0]}` }),

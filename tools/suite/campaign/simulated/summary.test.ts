@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { JournalEntry, Rerun } from '../journal.ts';
-import { simulatedSummary, simulatedExitCode } from './summary.ts';
+import { campaignVerdict } from '../verdict.ts';
+import { simulatedSummary } from './summary.ts';
 import { resultText } from '../../../base/text/result.ts';
 
 const schedule = { seed: 7, group: 'a group under one controller', settings: {}, actions: [] };
@@ -19,7 +20,7 @@ const replay: Rerun = { ...passed, of: 'replay', isSame: true, startedMs: 60_000
 const results = (entries: JournalEntry[], reruns: Rerun[] = []) => ({ entries, reruns, findings: [], folder: '' });
 
 const printed = (found: Parameters<typeof simulatedSummary>[0]) =>
-  resultText({ ...simulatedSummary(found, { replay: String, confirm: String }), next: [''] });
+  resultText({ ...simulatedSummary(found, campaignVerdict(found), { replay: String, confirm: String }), next: [''] });
 
 test('an error of the simulator, a seed that does not replay, and an empty search are never a pass', () => {
   const hung = { ...passed, verdict: 'inconclusive', error: 'The simulator made no progress for 60 s.' };
@@ -29,7 +30,10 @@ test('an error of the simulator, a seed that does not replay, and an empty searc
     results([passed], [{ ...replay, isSame: false }]),
     results([]),
   ];
-  assert.deepEqual(all.map(simulatedExitCode), [0, 2, 2, 2]);
+  assert.deepEqual(
+    all.map((found) => campaignVerdict(found).outcome),
+    ['passed', 'undecided', 'undecided', 'undecided'],
+  );
 });
 
 test('the messages that failures left unchecked are counted', () => {

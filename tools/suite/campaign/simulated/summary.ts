@@ -10,8 +10,9 @@ import {
 } from '../../../model/known-issues/simulations.ts';
 import { allowedLossLines } from '../allowed-losses.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry } from '../journal.ts';
-import { campaignExitCode } from '../outcome.ts';
+import { loneLossSentences, sumOfLoneLosses } from '../gate/lone-losses.ts';
 import { progressLines } from '../progress.ts';
+import { type CampaignVerdict, campaignVerdictText } from '../verdict.ts';
 import { type ReproductionCommands, readStory } from './evidence.ts';
 import { simulatedFigures } from './figures.ts';
 import { shouldShrink } from './shrink-finding.ts';
@@ -24,10 +25,14 @@ const storyLines = 45;
 
 type Results = Pick<CampaignJournal, 'entries' | 'findings' | 'reruns' | 'folder'>;
 
-export function simulatedSummary(results: Results, commands: ReproductionCommands): Omit<CommandResult, 'next'> {
+export function simulatedSummary(
+  results: Results,
+  verdict: CampaignVerdict,
+  commands: ReproductionCommands,
+): Omit<CommandResult, 'next'> {
   const { entries, findings, reruns } = results;
   const replays = reruns.filter(({ of }) => of === 'replay');
-  const count = (verdict: string) => entries.filter((entry) => entry.verdict === verdict).length;
+  const count = (wanted: string) => entries.filter((entry) => entry.verdict === wanted).length;
   const figures = simulatedFigures(entries);
   const having = (outcome: SimulatedFailureOutcome) =>
     countFailedClusters(figures, ({ outcomes }) => outcomes.includes(outcome));
@@ -38,6 +43,7 @@ export function simulatedSummary(results: Results, commands: ReproductionCommand
     `${countWithNoun(entries.length, 'cluster')} with ${countWithNoun(figures.checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
     `Clusters that lost protected messages: ${having('lost')}; that lost others, as the settings allow: ${having('allowed')}; whose replicas diverged: ${having('diverged')}; that did not recover: ${having('unrecovered')}.`,
     ...allowedLossLines(entries),
+    ...loneLossSentences(sumOfLoneLosses(entries.flatMap(({ simulated }) => simulated?.loneLosses ?? []))),
     `Most consecutive checks without a failure: ${figures.longestRun}.`,
     ...(unchecked === 0
       ? []
@@ -65,12 +71,13 @@ export function simulatedSummary(results: Results, commands: ReproductionCommand
     ),
     ...section('To replay a seed:', [`  ${commands.replay('SEED')}`]),
   ];
-  const verdict = `${countWithNoun(findings.length, 'new violation')} seen in simulation.`;
-  return { details, verdict, evidence, notTested: ['real processes', 'the seeds that the search has not reached'] };
-}
-
-export function simulatedExitCode(results: Results): number {
-  return campaignExitCode(results) || (errorLines(results).length > 0 ? 2 : 0);
+  const violations = `${countWithNoun(findings.length, 'new violation')} seen in simulation.`;
+  return {
+    details,
+    verdict: campaignVerdictText(violations, verdict),
+    evidence,
+    notTested: ['real processes', 'the seeds that the search has not reached'],
+  };
 }
 
 function stopLines({ stops }: SimulatedFigures): string[] {

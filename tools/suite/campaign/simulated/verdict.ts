@@ -48,5 +48,3 @@ export function judgeSimulatedRun(
     knownIssues: issues,
   };
 }
-
-export const replayExitCodes = { pass: 0, deviates: 0, fail: 1, inconclusive: 2 } as const;

@@ -2,7 +2,8 @@
 import { mkdirSync } from 'node:fs';
 import { scheduleProgressOf } from '../../campaign/progress.ts';
 import { scenarioFailureCause } from '../../campaign/cause.ts';
-import { judgeSimulatedRun, replayExitCodes } from '../../campaign/simulated/verdict.ts';
+import { judgeSimulatedRun } from '../../campaign/simulated/verdict.ts';
+import { replayResult } from '../../campaign/simulated/replay-result.ts';
 import { plan, sample } from '../../matrix/fixture/sample.ts';
 import { buildMatrixLineUp, lineUpRunReport, type CellStates } from '../../matrix/assemble.ts';
 import { CampaignJournal } from '../../campaign/journal.ts';
@@ -12,7 +13,8 @@ import type { Matrix } from '../../matrix/result.ts';
 import type { PlannedLineUp } from '../../matrix/work.ts';
 import type { RehearsalResult } from '../../../operate/upgrade/rehearsal/rehearsal.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import { campaignExitCode } from '../../campaign/outcome.ts';
+import { campaignVerdict } from '../../campaign/verdict.ts';
+import { exitCodeOf } from '../../../base/verdict.ts';
 import { failureDetailsOfStep } from '../../report/failure-details.ts';
 import { conformanceExitCode } from '../../conformance/verdict/exit-code.fixture.ts';
 import { failedSteps } from '../../report/decide.ts';
@@ -149,12 +151,16 @@ function ofSearch(run: HealthyRun, scratch: string): Outcome {
   ];
   journal.noteNew(runs);
   journal.add(runs);
-  return { verdict: journal.entries[0]!.verdict, exitCode: campaignExitCode(journal), failed };
+  return { verdict: journal.entries[0]!.verdict, exitCode: exitCodeOf(campaignVerdict(journal)), failed };
 }
 
 function ofSimulation({ histories: [history] }: HealthyRun, folder: string): Outcome {
   mkdirSync(folder);
   const violations = judgeHistory(history!).findings.map(({ violation }) => violation);
-  const { verdict } = judgeSimulatedRun({ violations, folder }, []);
-  return { verdict, exitCode: replayExitCodes[verdict], failed: violations.map(({ check }) => check) };
+  const run = judgeSimulatedRun({ violations, folder }, []);
+  return {
+    verdict: run.verdict,
+    exitCode: exitCodeOf(replayResult(run, [], [])),
+    failed: violations.map(({ check }) => check),
+  };
 }
