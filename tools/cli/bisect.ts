@@ -2,7 +2,13 @@ import path from 'node:path';
 import { Option } from 'commander';
 import { compare, lt } from 'semver';
 import { runScenarioOnRelease, type BisectRequest } from '../suite/bisect/run-release.ts';
-import { decidingRun, releaseLine, type TestedRelease, renderBisectTable } from '../suite/bisect/tested-release.ts';
+import {
+  bisectVerdict,
+  decidingRun,
+  releaseLine,
+  type TestedRelease,
+  renderBisectTable,
+} from '../suite/bisect/tested-release.ts';
 import { type ReleaseResult, findResultChanges, nextReleaseToRun, bisectSummary } from '../suite/bisect/search.ts';
 import { featurePaths } from '../suite/conformance/selection/feature-paths.ts';
 import { lockAndEmptyRunFolder } from '../suite/conformance/finish.ts';
@@ -25,6 +31,7 @@ import { parsePositiveInteger } from './options/arguments.ts';
 import { silentCommandLine, createCommandParser, printError } from './program.ts';
 import { type CommandResult, resultText } from '../base/text/result.ts';
 import { countWithNoun } from '../base/text/units.ts';
+import { exitCodeOf } from '../base/verdict.ts';
 import { listText } from '../base/text/list.ts';
 
 interface Options {
@@ -64,7 +71,7 @@ const program = createCommandParser('bisect')
   .option('--json', `print only the result, as JSON: ${silentCommandLine('bisect', '--json')}`)
   .addHelpText(
     'after',
-    '\nA known issue counts as a failure.\nAfter Ctrl-C, run the same command to resume.\nExit codes: 0 success, 2 no release passed or failed, 3 usage or setup error.',
+    '\nA known issue counts as a failure.\nAfter Ctrl-C, run the same command to resume.\nExit codes: 0 the scenario passes on every release, 1 it fails on one, 2 inconclusive, 3 usage or setup error.',
   );
 
 async function scenarioAt(typed: string): Promise<NamedScenario> {
@@ -124,10 +131,13 @@ async function bisect(typed: string, options: Options): Promise<number> {
   screen.end();
   cache.prune();
   await pruneRuns(resultsFolder());
+  const verdict = bisectVerdict(tested);
   const sentence = bisectSummary(releases, answers);
   if (options.json) {
     const changes = findResultChanges(releases, answers);
-    console.log(JSON.stringify({ ...request, releases, sentence, changes, played: tested }, null, 1));
+    console.log(
+      JSON.stringify({ outcome: verdict.outcome, ...request, releases, sentence, changes, played: tested }, null, 1),
+    );
   } else {
     const untested = releases.filter((release) => !answers.has(release));
     const result: CommandResult = {
@@ -146,7 +156,7 @@ async function bisect(typed: string, options: Options): Promise<number> {
     console.error(`Interrupted (${interrupted.reason}): run the same command to resume.`);
     return interruptedExitCode(interrupted);
   }
-  return [...answers.values()].every((answer) => answer === 'none') ? 2 : 0;
+  return exitCodeOf(verdict);
 }
 
 program.action(async (typed: string, options: Options) => {

@@ -14,6 +14,7 @@ import { until } from '../base/waiting/until.ts';
 import { readProfile } from '../lab/settings/profile.ts';
 import { type ClientFeature, clientFeatures, runClientFeatures } from '../lab/stock-clients/feature-run.ts';
 import { runWithExitCode, createCommandParser } from './program.ts';
+import { exitCodeOf, type Verdict } from '../base/verdict.ts';
 import { tableLines } from '../base/text/table.ts';
 import { type CommandResult, resultText } from '../base/text/result.ts';
 
@@ -42,7 +43,7 @@ const program = createCommandParser('clients')
     'after',
     () => `\nFeatures:\n${featureLines().join('\n')}
 \nUse --failover with allAckInSyncStateSet=true, as in the topology every-feature. Without it, a failover may lose messages by design.
-\nExit codes: 0 every feature works, 1 a feature does not work.`,
+\nExit codes: 0 every feature works, 1 a feature does not work, 2 the test did not finish, 3 usage or setup error.`,
   )
   .action((features: string[], options: Options) => runWithExitCode(() => run(features, options)));
 
@@ -75,7 +76,8 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
     say: console.log,
   });
   const others = names.filter((name) => !features.includes(name));
-  const result: CommandResult = {
+  const result: CommandResult & Verdict = {
+    outcome: allWork ? 'passed' : 'failed',
     verdict: allWork
       ? `Every tested feature works on ${cluster.target}.`
       : `A feature marked above does not work on ${cluster.target}.`,
@@ -85,7 +87,7 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
       : [`Read the logs of the servers in ${clusterFolder(name)}.`],
   };
   console.log(`\n${resultText(result, process.stdout)}`);
-  return allWork ? 0 : 1;
+  return exitCodeOf(result);
 }
 
 function parseFeatureName(typed: string): ClientFeature {

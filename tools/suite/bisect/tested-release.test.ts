@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { StepResult, Verdict } from '../report/types.ts';
 import {
+  bisectVerdict,
   releaseResultOfScenario,
   decidingRun,
   releaseLine,
@@ -52,4 +53,16 @@ test('the table lists every release, including those that were not run', () => {
     [{ release: '5.3.3', plays: [run('fails', 'deviates', 'a reason')] }],
   );
   assert.match(table, /^5\.3\.2 +not run\n5\.3\.3 +known issue +20 s\n +a reason$/);
+});
+
+test('a bisection fails if any release fails, and is undecided if a release that can run it has no result', () => {
+  const runs = { pass: 'passes', deviates: 'fails', inconclusive: 'none', unsupported: 'none' } as const;
+  const outcomeOf = (...verdicts: (keyof typeof runs)[]) =>
+    bisectVerdict(
+      verdicts.map((verdict) => ({ release: '5.5.1', plays: [{ verdict, answer: runs[verdict] } as ReleaseRun] })),
+    ).outcome;
+  assert.equal(outcomeOf('pass', 'inconclusive', 'deviates'), 'failed');
+  assert.equal(outcomeOf('pass', 'inconclusive'), 'undecided');
+  assert.equal(outcomeOf('unsupported'), 'undecided');
+  assert.equal(outcomeOf('unsupported', 'pass'), 'passed');
 });

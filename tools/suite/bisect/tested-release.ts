@@ -2,6 +2,7 @@ import type { ScenarioResult, Verdict } from '../report/types.ts';
 import { verdictWords } from '../report/verdicts.ts';
 import type { ReleaseResult } from './search.ts';
 import { tableLines } from '../../base/text/table.ts';
+import type { Outcome } from '../../base/verdict.ts';
 
 export interface ReleaseRun {
   readonly seed: number;
@@ -34,6 +35,16 @@ export function releaseResultOfScenario({ verdict, steps }: Pick<ScenarioResult,
 export function decidingRun({ plays }: TestedRelease): ReleaseRun {
   const first = (answer: ReleaseResult) => plays.find((run) => run.answer === answer);
   return first('fails') ?? first('passes') ?? plays.at(-1)!;
+}
+
+/** A release that cannot run the scenario at all leaves nothing open, unless no release can. */
+export function bisectVerdict(tested: readonly TestedRelease[]): { readonly outcome: Outcome } {
+  const runs = tested.map(decidingRun);
+  if (runs.some(({ answer }) => answer === 'fails')) return { outcome: 'failed' };
+  const supported = runs.filter(({ verdict }) => verdict !== 'unsupported');
+  return {
+    outcome: supported.length > 0 && supported.every(({ answer }) => answer === 'passes') ? 'passed' : 'undecided',
+  };
 }
 
 /**
