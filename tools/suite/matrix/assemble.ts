@@ -1,4 +1,6 @@
 import { observeCell } from '../report/compatibility.ts';
+import { failedSteps } from '../report/decide.ts';
+import { scenarioOutcome } from '../report/run-verdict.ts';
 import { scenarioAnchor } from '../report/html/text.ts';
 import { byFileAndLine } from '../report/scenarios/scenario-names.ts';
 import { reportSchemaVersion, type RunReport, type ScenarioResult } from '../report/types.ts';
@@ -23,6 +25,7 @@ interface ReportedRun {
   readonly run: string;
   readonly seed: number;
   readonly feature: string;
+  readonly knownFailing?: RunReport['knownFailing'];
 }
 
 /** Builds a conformance report from all results of one line-up, including cached ones. */
@@ -34,7 +37,7 @@ export function lineUpRunReport(planned: PlannedLineUp, progress: CellStates, ru
 export function reportOfScenarios(
   { target, guest, roles, client, profile, targets }: Omit<PlannedLineUp, 'work'>,
   scenarios: readonly ScenarioResult[],
-  { run, seed, feature }: ReportedRun,
+  { run, seed, feature, knownFailing }: ReportedRun,
 ): RunReport {
   return {
     schema: reportSchemaVersion,
@@ -47,6 +50,7 @@ export function reportOfScenarios(
     seed,
     selection: { features: [feature], tags: null },
     shard: null,
+    ...(knownFailing && { knownFailing }),
     startedMs: Math.min(...scenarios.map(({ startedMs }) => startedMs)),
     durationMs: scenarios.reduce((sum, { durationMs }) => sum + durationMs, 0),
     versions: { node: process.version, ...targets.versions, ...stockClientVersions(client) },
@@ -78,6 +82,7 @@ export function buildMatrixLineUp(
       documented,
       observed,
       verdict,
+      ...(scenario && judgementOf(scenario, report)),
       reference: reference ? observeCell(cell, reference).observed : null,
       source,
       seconds: scenario === null ? null : Math.round(scenario.durationMs / 100) / 10,
@@ -101,6 +106,16 @@ export function buildMatrixLineUp(
     versions: { ...Object.fromEntries(versions), ...stockClientVersions(client) },
     folder,
     cells: work.map(cellOf),
+  };
+}
+
+function judgementOf(scenario: ScenarioResult, report: RunReport): Partial<MatrixCell> {
+  const { verdict, knownIssues = [], steps, observations } = scenario;
+  const hasFailedSetUp = verdict === 'fail' && failedSteps(steps)[0]?.kind === 'Context';
+  return {
+    outcome: scenarioOutcome(scenario, report),
+    ...(knownIssues.length > 0 && { knownIssues }),
+    ...(hasFailedSetUp && !observations.some(({ what }) => what === 'online') && { didNotStart: true }),
   };
 }
 

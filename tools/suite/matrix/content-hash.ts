@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type Dirent, globSync, lstatSync, readFileSync } from 'node:fs';
+import { type Dirent, globSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { execaSync } from 'execa';
 import { parse } from 'yaml';
@@ -60,7 +60,7 @@ export function hashOfSources(): string {
 
 /**
  * Hashes a target. For Switchlab's own server, the hash covers its sources. For a release, it covers the version and
- * the JDK; for a distribution, the file names and sizes and the JDK. For a target file, it covers the file's path, text
+ * the JDK; for a distribution, its programs, settings and libraries, and the JDK. For a target file, it covers the file's path, text
  * and templates, but not the programs that the file starts.
  * @param text one target in command-line syntax
  */
@@ -68,7 +68,7 @@ export function hashOfTarget(text: string): string {
   if (text.startsWith('reference:'))
     return hashOf([text, (reference ??= hashOf(sourceContents(['reference-impl/**'])))]);
   if (text.startsWith('apache:')) return hashOf([text, javaHere()]);
-  if (text.startsWith('dist:')) return hashOf([text, javaHere(), ...sizes(text.slice('dist:'.length))]);
+  if (text.startsWith('dist:')) return hashOf([text, javaHere(), ...distributionContents(text.slice('dist:'.length))]);
   return hashOf([text, readFileSync(text, 'utf8'), ...templatesOf(text).map((file) => readFileSync(file, 'utf8'))]);
 }
 
@@ -120,8 +120,15 @@ function filesOf(pattern: string): string[] {
   return files;
 }
 
-function sizes(folder: string): string[] {
-  return globSync('**', { cwd: folder })
+/** Follows symbolic links, because a build's `lib` often consists of them. */
+function distributionContents(home: string): string[] {
+  return ['bin', 'conf', 'lib']
+    .map((name) => path.join(home, name))
+    .filter((folder) => existsSync(folder))
+    .flatMap((folder) =>
+      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => path.join(folder, name)),
+    )
+    .filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile())
     .sort()
-    .map((file) => `${file} ${lstatSync(path.join(folder, file)).size}`);
+    .map((file) => `${file} ${createHash('sha256').update(readFileSync(file)).digest('hex')}`);
 }

@@ -1,9 +1,9 @@
 // The layout that the page and the terminal share: a column for each line-up, and a row for each combination of
 // servers.
+import { cellOutcomeText } from '../report/compatibility.ts';
 import { targetDisplayNames } from '../report/text/report-name.ts';
 import { compatibilityTableFor } from './line-up.ts';
-import type { MatrixCell, MatrixLineUp } from './result.ts';
-import { allCells } from './summary.ts';
+import { allCells, type MatrixCell, type MatrixLineUp } from './result.ts';
 
 export interface GridSection {
   readonly brokers: string;
@@ -55,4 +55,8 @@ export function cellsNotPassed(
       const { brokers, nameservers } = compatibilityTableFor(lineUp);
       return { lineUp, cell, servers: `${brokers[cell.broker]} with ${nameservers[cell.nameservers]}` };
     });
+}
+
+export function observedText({ observed, didNotStart }: MatrixCell): string {
+  return didNotStart ? 'the servers did not start' : cellOutcomeText(observed ?? 'no result');
 }

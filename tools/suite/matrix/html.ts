@@ -3,20 +3,19 @@ import { reportStyle } from '../report/html/style.ts';
 import { badge, factsList } from '../report/html/text.ts';
 import { durationText } from '../../base/text/units.ts';
 import { type Html, html, joinedHtml, noHtml, trustedHtml } from '../../base/text/html.ts';
-import type { Matrix, MatrixCell, MatrixLineUp } from './result.ts';
-import { cellsNotPassed, matrixGridSections, columnHeadingLines } from './grid.ts';
+import { allCells, type Matrix, type MatrixCell, type MatrixLineUp } from './result.ts';
+import { cellsNotPassed, matrixGridSections, observedText, columnHeadingLines } from './grid.ts';
 import { splitNamedAndComparisons } from './line-up.ts';
 import {
-  allCells,
   comparisonSummary,
   cellSourceCountsText,
-  overallMatrixVerdict,
   matrixSummary,
   cellSourceLabels,
   lineUpTitle,
   untestedText,
 } from './summary.ts';
 import { untestedAreasOfMatrix } from './text.ts';
+import { matrixVerdict } from './verdict.ts';
 
 const gridStyle = `.top{margin:1rem 0}.top .verdict{margin-bottom:0}.mx{table-layout:auto}.mx thead td{width:auto}
 .mx th[scope=row]{font-weight:400;background:none}.mx th[scope=rowgroup]{background:var(--dim-bg)}
@@ -25,9 +24,10 @@ const gridStyle = `.top{margin:1rem 0}.top .verdict{margin-bottom:0}.mx{table-la
 /** Renders `matrix.html`, a self-contained page without scripts. Its links to the evidence are relative. */
 export function renderMatrixHtml(matrix: Matrix): string {
   const { named, comparisons } = splitNamedAndComparisons(matrix.lineUps);
-  // A known issue does not fail the matrix, but must not look green.
+  // An excused known issue must not look green.
   const hasIssue = allCells({ lineUps: named }).some(({ cell }) => cell.verdict === 'deviates');
-  const color = hasIssue && overallMatrixVerdict(matrix) === 'pass' ? 'deviates' : overallMatrixVerdict(matrix);
+  const colors = { passed: hasIssue ? 'deviates' : 'pass', failed: 'fail', undecided: 'inconclusive' };
+  const color = colors[matrixVerdict(matrix).outcome];
   const title = `${matrixSummary(matrix)} Compatibility matrix, Switchlab`;
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${title}</title><style>${trustedHtml(reportStyle + gridStyle)}</style></head><body>
@@ -61,7 +61,7 @@ function renderDiffering(lineUps: readonly MatrixLineUp[]): Html {
       html`<tr><td>${badge(cell.verdict)}</td><td>${link(cell, servers)}</td><td>${lineUpTitle(lineUp)}</td><td>${cell.reason ?? ''}</td></tr>`,
   );
   if (rows.length === 0) return noHtml;
-  return html`<h2>Not as documented, or inconclusive</h2><table class="rq"><thead><tr><th scope="col">result</th><th scope="col">combination</th><th scope="col">versions</th><th scope="col">reason</th></tr></thead><tbody>${rows}</tbody></table>`;
+  return html`<h2>Combinations that did not pass</h2><table class="rq"><thead><tr><th scope="col">result</th><th scope="col">combination</th><th scope="col">versions</th><th scope="col">reason</th></tr></thead><tbody>${rows}</tbody></table>`;
 }
 
 function renderComparisons(comparisons: Matrix): Html {
@@ -104,7 +104,7 @@ function renderCell(cell: MatrixCell): Html {
     ...(recoveryMs === null ? [] : [['client interrupted for', durationText(recoveryMs)]]),
   ];
   const rest = facts.map(([name, value]) => html`<dt>${name!}</dt><dd>${value!}</dd>`);
-  const seen = link(cell, cellOutcomeText(observed ?? 'no result'));
+  const seen = link(cell, observedText(cell));
   const but = isAsDocumented && verdict !== 'pass' ? ', but another check did not pass' : '';
   const cached = source === 'cache' ? html` <small>${cellSourceLabels.cache}</small>` : '';
   return html`<div${isAsDocumented ? '' : html` class="differs"`}>${seen}${but} ${badge(verdict)}${cached}</div>${rest.length === 0 ? '' : html`<dl>${rest}</dl>`}`;

@@ -7,7 +7,8 @@ import type { Verdict } from '../report/types.ts';
 import { sample } from './fixture/sample.ts';
 import { renderMatrixHtml } from './html.ts';
 import type { Matrix } from './result.ts';
-import { matrixExitCode, overallMatrixVerdict, matrixSummary } from './summary.ts';
+import { matrixSummary } from './summary.ts';
+import { matrixExitCode, matrixVerdict } from './verdict.ts';
 import { matrixResult } from './text.ts';
 import { reportMatrixToGitHub } from './write.ts';
 import { resultText } from '../../base/text/result.ts';
@@ -23,6 +24,7 @@ test('each matrix cell has the documented, reference and observed behaviour, and
     reference: 'works, no switch',
     observed: 'works, switches',
     verdict: 'fail',
+    outcome: 'failed',
     source: 'played',
     seconds: 2,
     recoveryMs: null,
@@ -74,26 +76,27 @@ test('the overall verdict is the worst verdict of any cell', () => {
     const [first, second] = matrix.lineUps;
     return {
       ...matrix,
-      lineUps: [first!, { ...second!, cells: second!.cells.map((cell) => Object.assign({}, cell, { verdict })) }],
+      lineUps: [
+        first!,
+        { ...second!, cells: second!.cells.map((cell) => Object.assign({}, cell, { verdict, outcome: undefined })) },
+      ],
     };
   };
-  assert.equal(overallMatrixVerdict(matrix), 'fail');
-  assert.equal(overallMatrixVerdict(withVerdict(null)), 'inconclusive', 'interrupted');
-  assert.equal(overallMatrixVerdict(withVerdict('inconclusive')), 'inconclusive');
-  assert.equal(
-    overallMatrixVerdict({ ...matrix, lineUps: withVerdict('unsupported').lineUps.slice(1) }),
-    'inconclusive',
-  );
+  assert.equal(matrixVerdict(matrix).outcome, 'failed');
+  assert.equal(matrixVerdict(withVerdict(null)).outcome, 'undecided', 'interrupted');
+  assert.equal(matrixVerdict(withVerdict('inconclusive')).outcome, 'undecided');
+  assert.equal(matrixVerdict(withVerdict('deviates')).outcome, 'failed');
+  assert.equal(matrixVerdict({ lineUps: withVerdict('unsupported').lineUps.slice(1) }).outcome, 'undecided');
 });
 
 test('a line-up that cannot start gives exit code 3, and a failed cell gives 1', () => {
   const matrix = sample();
   const [first, second] = matrix.lineUps;
   const refused = second!.cells.map((cell) =>
-    Object.assign({}, cell, { verdict: null, source: 'not startable' as const }),
+    Object.assign({}, cell, { verdict: null, outcome: undefined, source: 'not startable' as const }),
   );
   const other = { ...matrix, lineUps: [first!, { ...second!, cells: refused }] };
-  assert.deepEqual([matrixExitCode(matrix), matrixExitCode(other)], [1, 3]);
+  assert.deepEqual([matrix, other].map(matrixVerdict).map(matrixExitCode), [1, 3]);
   assert.equal(matrixSummary(other), 'No combination was tested.');
 });
 
@@ -110,13 +113,15 @@ test('the HTML page is self-contained, and escapes target names', () => {
 test('a named release that the budget left without a result gives exit code 2', () => {
   const matrix = sample();
   const [reference, apache] = matrix.lineUps;
-  const leftOut = apache!.cells.map((cell) => Object.assign({}, cell, { verdict: null, source: 'left out' as const }));
+  const leftOut = apache!.cells.map((cell) =>
+    Object.assign({}, cell, { verdict: null, outcome: undefined, source: 'left out' as const }),
+  );
   const none = { ...matrix, lineUps: [reference!, { ...apache!, cells: leftOut }] };
   const some = { ...apache!, cells: [...reference!.cells.slice(0, -1), leftOut.at(-1)!] };
   const other = { ...apache!, target: 'apache:5.5.1,apache:4.9.7', cells: leftOut };
   const exitCodeOf = (...lineUps: Matrix['lineUps']) =>
-    matrixExitCode({ ...matrix, lineUps: [reference!, ...lineUps] });
-  assert.deepEqual([matrixExitCode(none), exitCodeOf(some), exitCodeOf(some, other)], [2, 0, 2]);
+    matrixExitCode(matrixVerdict({ lineUps: [reference!, ...lineUps] }));
+  assert.deepEqual([matrixExitCode(matrixVerdict(none)), exitCodeOf(some), exitCodeOf(some, other)], [2, 0, 2]);
   assert.match(matrixSummary(none), /^No result for apache:4\.9\.7, apache:5\.3\.3/);
   assert.equal(
     exitCodeOf({ ...apache!, cells: [reference!.cells[0]!, ...leftOut.slice(1)] }),

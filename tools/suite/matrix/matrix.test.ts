@@ -5,8 +5,9 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { failedStepWith } from '../report/fixture/failed.ts';
 import { CellCache, copyEvidence, type CellResult } from './cache.ts';
-import { sourceContents, hashOfFeature, hashOfSuite, hashOfTarget } from './content-hash.ts';
+import { sourceContents, hashOfFeature, hashOfSources, hashOfSuite, hashOfTarget } from './content-hash.ts';
 import { pair, plan, scenarioResult } from './fixture/sample.ts';
 import { type LineUp, buildLineUps, findReferenceLineUp, referenceLineUp } from './line-up.ts';
 import { matrixGridSections } from './grid.ts';
@@ -99,8 +100,13 @@ test('the hash of a target changes with its files', async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'target.yaml');
   writeFileSync(file, 'name: one\n');
+  const jar = path.join(folder.path, 'lib', 'broker.jar');
+  mkdirSync(path.dirname(jar));
+  writeFileSync(jar, 'sound');
   const before = [hashOfTarget(file), hashOfTarget(`dist:${folder.path}`)];
-  writeFileSync(file, 'name: another\n');
+  writeFileSync(file, 'name: two\n');
+  // A rebuilt jar can have the same size.
+  writeFileSync(jar, 'wrong');
   const after = [hashOfTarget(file), hashOfTarget(`dist:${folder.path}`)];
   assert.equal(new Set([...before, ...after]).size, 4);
   // In another folder, `{here}` refers to a different program.
@@ -285,4 +291,38 @@ test('the grid of a line-up is printed before the next line-up starts', async ()
     warn: () => undefined,
   });
   assert.deepEqual(gridsAtStart, [0, 1]);
+});
+
+test('a cell in which a target file takes part is run every time, and the others once', async () => {
+  await using folder = await temporaryFolder();
+  const planned = [plan(pair('reference:old', path.join(projectRoot, 'configs/targets/wrapped-reference.yaml')))];
+  const passed = ({ cell }: PlannedCell) => ({
+    ...scenarioResult(cell.requirement, 'pass', []),
+    evidence: null,
+    steps: [{ ...failedStepWith([]), status: 'PASSED' as const }],
+  });
+  const options = {
+    run: 'r',
+    folder: folder.path,
+    planned,
+    startedMs: 0,
+    seed: 1,
+    suiteHash: 'j',
+    sourcesHash: hashOfSources(),
+    shard: null,
+    budget: null,
+    cache: new CellCache(path.join(folder.path, 'cache')),
+    readsCache: true,
+    interrupted: new AbortController().signal,
+    runLineUp: () => Promise.resolve(planned[0]!.work.map(passed)),
+    say: () => undefined,
+    warn: (line: string) => assert.fail(line),
+  };
+  await runMatrix(options);
+  const { cells } = (await runMatrix(options)).lineUps[0]!;
+  // Only this cell has no new server.
+  assert.deepEqual(
+    cells.filter(({ source }) => source === 'cache').map(({ requirement }) => requirement),
+    ['CTL-CMP-01'],
+  );
 });

@@ -8,6 +8,7 @@ import type { RunReport } from '../report/types.ts';
 import { readReport } from '../report/outputs/write.ts';
 import { findReferenceLineUp } from './line-up.ts';
 import type { Matrix, MatrixLineUp } from './result.ts';
+import { withOutcome } from './verdict.ts';
 import { writeLineUpReport, writeMatrix } from './write.ts';
 
 export interface MatrixWithFolder {
@@ -40,7 +41,7 @@ export function mergeMatrices(found: readonly MatrixWithFolder[], run: string): 
     });
     return Object.assign({}, lineUp, { cells });
   });
-  return {
+  return withOutcome({
     ...first,
     run,
     shard: null,
@@ -54,7 +55,7 @@ export function mergeMatrices(found: readonly MatrixWithFolder[], run: string): 
       );
       return Object.assign({}, lineUp, { cells });
     }),
-  };
+  });
 }
 
 function mergeLineUp(reports: readonly RunReport[], run: string): RunReport {

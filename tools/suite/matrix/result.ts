@@ -1,3 +1,4 @@
+import type { Outcome } from '../../base/verdict.ts';
 import type { Shard, Verdict } from '../report/types.ts';
 
 /** Where a cell's verdict came from. The last four values mean that the cell has no verdict. */
@@ -16,6 +17,11 @@ export interface MatrixCell {
   readonly reference: string | null;
   readonly observed: string | null;
   readonly verdict: Verdict | null;
+  /** What the verdict means for the run, given `--known-failing`. Absent without a verdict, and in older files. */
+  readonly outcome?: Outcome;
+  readonly knownIssues?: readonly string[];
+  /** True if the cell failed before it tested anything, because its servers did not start. */
+  readonly didNotStart?: true;
   readonly source: CellSource;
   readonly seconds: number | null;
   /**
@@ -51,6 +57,8 @@ export const matrixSchema = 2;
 /** The contents of `matrix.json`. Times are in ms. */
 export interface Matrix {
   readonly schema: typeof matrixSchema;
+  /** Absent in older files. */
+  readonly outcome?: Outcome;
   readonly run: string;
   readonly seed: number;
   /** The hash of the suite: features, lab and known issues. It is equal in all shards of a matrix. */
@@ -68,4 +76,10 @@ export interface MatrixTimeBudget {
   readonly seconds: number;
   /** The coverage goals that no tested cell meets, such as `apache:5.5.0 as controller`. */
   readonly uncovered: readonly string[];
+}
+
+export function allCells({
+  lineUps,
+}: Pick<Matrix, 'lineUps'>): { readonly lineUp: MatrixLineUp; readonly cell: MatrixCell }[] {
+  return lineUps.flatMap((lineUp) => lineUp.cells.map((cell) => ({ lineUp, cell })));
 }

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { countWithNoun, durationText } from '../../base/text/units.ts';
+import type { KnownFailingList } from '../../model/known-issues/known-failing.ts';
 import { testsCell } from '../report/compatibility.ts';
 import { cucumberPathsOf } from '../report/scenarios/scenario-ids.ts';
 import type { Shard, ScenarioResult } from '../report/types.ts';
@@ -11,6 +12,7 @@ import { splitNamedAndComparisons, findReferenceLineUp, compatibilityTableFor } 
 import { type Matrix, matrixSchema } from './result.ts';
 import { planCellsToRun, cellsFittingTimeLeft, uncoveredFacets } from './starting-point.ts';
 import { gridText } from './text.ts';
+import { withOutcome } from './verdict.ts';
 import type { PlannedLineUp } from './work.ts';
 import { writeLineUpReport, writeMatrix } from './write.ts';
 
@@ -31,6 +33,7 @@ export interface MatrixRunOptions {
   readonly budget: number | null;
   readonly cache: CellCache;
   readonly readsCache: boolean;
+  readonly knownFailing?: KnownFailingList;
   readonly interrupted: AbortSignal;
   /** Runs the selected scenarios of the table. Throws `SetupError` if the line-up cannot start. */
   readonly runLineUp: (
@@ -75,13 +78,13 @@ export async function runMatrix(options: MatrixRunOptions): Promise<Matrix> {
       });
     const isAsPlanned = hashOfSources() === options.sourcesHash;
     if (!isAsPlanned) warn(`${lineUp.name}: the sources changed during the run, so the result is not cached.`);
-    for (const { key, cell } of todo) {
+    for (const { key, cell, isCacheable } of todo) {
       const result = results.find((result) => testsCell(result, cell));
       // The run may have been stopped before this cell started.
       if (result === undefined || result.steps.length === 0) continue;
       const tested = { result, folder: path.join(folder, folderOf(lineUp, i)) };
       progress.set(key, { source: 'played', tested });
-      if (isAsPlanned) cache.keep(key, tested);
+      if (isAsPlanned && isCacheable) cache.keep(key, tested);
     }
     const soFar = write([lineUp]);
     // Print this line-up's grid now, unless it is the only one: the final result shows the grid of a single line-up.
@@ -116,6 +119,7 @@ export async function runMatrix(options: MatrixRunOptions): Promise<Matrix> {
         run: `${run}/${folderOf(lineUp, i)}`,
         seed,
         feature: compatibilityTableFor(lineUp).feature,
+        knownFailing: options.knownFailing,
       }),
     );
     const referenceOf = (lineUp: PlannedLineUp) =>
@@ -126,7 +130,7 @@ export async function runMatrix(options: MatrixRunOptions): Promise<Matrix> {
       for (const { key } of lineUp.work) copyEvidence(progress.get(key)?.tested ?? null, lineUpFolder);
       writeLineUpReport(reports[i]!, referenceOf(lineUp), lineUpFolder);
     }
-    const filled: Matrix = {
+    const filled = withOutcome({
       schema: matrixSchema,
       run,
       seed,
@@ -138,7 +142,7 @@ export async function runMatrix(options: MatrixRunOptions): Promise<Matrix> {
       lineUps: planned.map((lineUp, i) =>
         buildMatrixLineUp(lineUp, progress, reports[i]!, referenceOf(lineUp), folderOf(lineUp, i)),
       ),
-    };
+    });
     writeMatrix(filled, folder);
     return filled;
   }

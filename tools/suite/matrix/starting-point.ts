@@ -32,7 +32,7 @@ export function planCellsToRun(
   const all = distinct(planned);
   // Split by durations and names only, so that every machine gets the same shards regardless of its JDK and cache.
   const mine = new Set(shard === null ? all : itemsOfShard(all, shard));
-  const tested = new Map([...mine].map((work) => [work, find(work.key)] as const));
+  const tested = new Map([...mine].map((work) => [work, work.isCacheable ? find(work.key) : null] as const));
   const open = [...mine].filter((work) => tested.get(work) === null);
   const before = [...mine].filter((work) => !open.includes(work));
   const shown = new Set(before.flatMap(({ facets }) => facets));

@@ -1,59 +1,10 @@
 import { reportTitle } from '../report/text/report-name.ts';
 import type { Verdict } from '../report/types.ts';
 import { countWithNoun } from '../../base/text/units.ts';
-import { cellParticipants } from './cell-targets.ts';
-import { splitNamedAndComparisons, referenceLineUp } from './line-up.ts';
-import { type Matrix, type MatrixCell, type MatrixLineUp, type CellSource, cellSources } from './result.ts';
-
-export function allCells({
-  lineUps,
-}: Pick<Matrix, 'lineUps'>): { readonly lineUp: MatrixLineUp; readonly cell: MatrixCell }[] {
-  return lineUps.flatMap((lineUp) => lineUp.cells.map((cell) => ({ lineUp, cell })));
-}
-
-/**
- * Returns the worst verdict of all cells. Cells that were not planned are ignored. The result is inconclusive if a
- * planned cell did not run, or if the time limit left out a whole release.
- */
-export function overallMatrixVerdict(matrix: Matrix): Verdict {
-  const cells = allCells(matrix).map(({ cell }) => cell);
-  const has = (verdict: Verdict) => cells.some((cell) => cell.verdict === verdict);
-  if (has('fail')) return 'fail';
-  const isTested = cells.some(({ verdict }) => verdict !== null && verdict !== 'unsupported');
-  const missed = cells.some(({ source }) => source === 'interrupted' || source === 'not startable');
-  return has('inconclusive') || missed || !isTested || skippedTargets(matrix).length > 0 ? 'inconclusive' : 'pass';
-}
-
-/** The named targets without any result, whose cells were all left out for lack of time. */
-function skippedTargets(matrix: Matrix): string[] {
-  if (allCells(matrix).every(({ cell }) => cell.source !== 'left out')) return [];
-  const targetsOf = (test: (cell: MatrixCell) => boolean) =>
-    new Set(
-      allCells(matrix)
-        .filter(({ cell }) => test(cell))
-        .flatMap(({ lineUp, cell }) => targetsIn(lineUp, cell)),
-    );
-  const covered = targetsOf(
-    ({ source, verdict }) => source === 'other shard' || (verdict !== null && verdict !== 'unsupported'),
-  );
-  return [...targetsOf(({ source }) => source === 'left out').difference(covered)].filter(
-    (target) => target !== referenceLineUp.target,
-  );
-}
-
-/** Returns the targets that a cell starts. In a list of two targets, the new one comes first. */
-function targetsIn({ target, guest, roles }: MatrixLineUp, cell: MatrixCell): string[] {
-  return cellParticipants(cell, (role, release) =>
-    release === 'guest' ? guest! : (roles[role] ?? target).split(',').at(release === 'old' ? -1 : 0)!,
-  ).map((participant) => participant.target);
-}
-
-export function matrixExitCode(matrix: Matrix): number {
-  const overall = overallMatrixVerdict(matrix);
-  const refused = allCells(matrix).some(({ cell }) => cell.source === 'not startable');
-  if (overall !== 'fail' && refused) return 3;
-  return { pass: 0, deviates: 0, unsupported: 0, fail: 1, inconclusive: 2 }[overall];
-}
+import { listText } from '../../base/text/list.ts';
+import { splitNamedAndComparisons } from './line-up.ts';
+import { allCells, type Matrix, type MatrixCell, type MatrixLineUp, type CellSource, cellSources } from './result.ts';
+import { matrixVerdict } from './verdict.ts';
 
 /**
  * Returns the summary sentence for the releases that the user named. It mentions the comparisons with Switchlab's own
@@ -62,7 +13,7 @@ export function matrixExitCode(matrix: Matrix): number {
 export function matrixSummary(matrix: Matrix): string {
   const { named, comparisons } = splitNamedAndComparisons(matrix.lineUps);
   const namedMatrix = { ...matrix, lineUps: named };
-  if (overallMatrixVerdict(namedMatrix) === overallMatrixVerdict(matrix)) return summaryOf(namedMatrix);
+  if (matrixVerdict(namedMatrix).outcome === matrixVerdict(matrix).outcome) return summaryOf(namedMatrix);
   return `${summaryOf(namedMatrix)} ${comparisonSummary({ ...matrix, lineUps: comparisons })}`;
 }
 
@@ -71,8 +22,8 @@ export function comparisonSummary(comparisons: Matrix): string {
 }
 
 function summaryOf(matrix: Matrix): string {
-  const skipped = skippedTargets(matrix);
-  if (skipped.length === 0 || overallMatrixVerdict(matrix) === 'fail') return countsText(matrix);
+  const { outcome, skippedTargets: skipped } = matrixVerdict(matrix);
+  if (skipped.length === 0 || outcome === 'failed') return countsText(matrix);
   const cells = allCells(matrix);
   const tested = cells.filter(({ cell }) => cell.verdict !== null).length;
   return `No result for ${skipped.join(', ')}: the time ran out after ${tested} of ${countWithNoun(cells.length, 'combination')}. Raise --budget.`;
@@ -82,7 +33,7 @@ function summaryOf(matrix: Matrix): string {
 function countsText(matrix: Matrix): string {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const count = (verdict: Verdict) => cells.filter((cell) => cell.verdict === verdict).length;
-  const fail = count('fail');
+  const { outcome, failed } = matrixVerdict(matrix);
   const open = count('inconclusive');
   const known = count('deviates');
   const unsupported = count('unsupported');
@@ -91,12 +42,33 @@ function countsText(matrix: Matrix): string {
   const more = rest === 0 ? '' : ` ${rest} more ${rest === 1 ? 'was' : 'were'} not tested.`;
   const of = countWithNoun(tested, 'combination');
   if (tested === 0) return 'No combination was tested.';
-  if (fail > 0) return `${fail} of ${of} ${fail === 1 ? 'does' : 'do'} not behave as documented.${more}`;
+  if (outcome === 'failed') return `${failureSentences(failed, of).join(' ')}${more}`;
   if (open > 0) return `No difference from the documentation, but ${open} of ${of} could not be completed.${more}`;
-  const apart = known === 0 ? '' : `, apart from ${known} with a known issue`;
+  const apart = known === 0 ? '' : `, apart from ${known} with a known issue that --known-failing excuses`;
   const offline = cells.filter(({ verdict, observed }) => verdict === 'pass' && observed === 'not online').length;
   const meaning = offline === 0 ? '' : ` For ${offline}, that means that the brokers do not come online.`;
-  return `${tested === 1 ? 'The combination behaves' : `All ${of} behave`} as documented${apart}.${meaning}${more}`;
+  const subject = tested === 1 ? 'The combination behaves' : `All ${of} behave`;
+  if (outcome === 'undecided')
+    return `The run is incomplete: ${of} showed no difference from the documentation.${more}`;
+  return `${subject} as documented${apart}.${meaning}${more}`;
+}
+
+/** @param of the number of tested combinations, with its noun */
+function failureSentences(failed: readonly MatrixCell[], of: string): string[] {
+  const { differing = [], unstarted = [], known = [] } = Object.groupBy(failed, failureKindOf);
+  const issues = [...new Set(known.flatMap(({ knownIssues = [] }) => knownIssues))];
+  const ids = issues.length === 0 ? '' : `: ${listText(issues)}`;
+  return [
+    differing.length > 0 &&
+      `${differing.length} of ${of} ${differing.length === 1 ? 'does' : 'do'} not behave as documented.`,
+    unstarted.length > 0 && `The servers did not start in ${unstarted.length} of ${of}.`,
+    known.length > 0 && `${known.length} of ${of} failed with a known issue${ids}.`,
+  ].filter((sentence) => sentence !== false);
+}
+
+export function failureKindOf({ verdict, didNotStart, knownIssues }: MatrixCell): 'differing' | 'unstarted' | 'known' {
+  if (didNotStart) return 'unstarted';
+  return verdict === 'deviates' || (verdict !== 'fail' && knownIssues !== undefined) ? 'known' : 'differing';
 }
 
 /** The display title of a line-up: `Apache RocketMQ 5.3.3 and 4.9.7, client go`. */

@@ -1,20 +1,16 @@
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { styleText } from 'node:util';
 import { countWithNoun, durationText } from '../../base/text/units.ts';
 import { cellOutcomeText } from '../report/compatibility.ts';
 import { type Verdict, verdicts } from '../report/types.ts';
 import { verdictWords } from '../report/verdicts.ts';
-import type { CellSource, Matrix, MatrixCell, MatrixLineUp } from './result.ts';
-import { cellsNotPassed, matrixGridSections, columnHeadingLines } from './grid.ts';
+import { allCells, type CellSource, type Matrix, type MatrixCell, type MatrixLineUp } from './result.ts';
+import { cellsNotPassed, matrixGridSections, observedText, columnHeadingLines } from './grid.ts';
 import { splitNamedAndComparisons } from './line-up.ts';
-import {
-  allCells,
-  comparisonSummary,
-  cellSourceCountsText,
-  matrixSummary,
-  overallMatrixVerdict,
-  lineUpTitle,
-} from './summary.ts';
+import { failureKindOf, comparisonSummary, cellSourceCountsText, matrixSummary, lineUpTitle } from './summary.ts';
+import { matrixVerdict } from './verdict.ts';
+import { releaseListFile } from '../../model/known-issues/known-failing.ts';
 import { tableLines } from '../../base/text/table.ts';
 import { displayPath } from '../../base/paths/user-folder.ts';
 import { shellQuoted, switchlabCommand } from '../../base/text/own-command.ts';
@@ -39,7 +35,6 @@ const notTested = '·';
 const meanings: Readonly<Record<Verdict, string>> = {
   ...verdictWords,
   pass: 'as documented',
-  fail: 'not as documented',
 };
 /** The maximum number of untested pairings that the output names. `matrix.json` has all of them. */
 const untestedMax = 4;
@@ -59,7 +54,7 @@ export function matrixResult(matrix: Matrix, folder?: string): CommandResult {
     ...cellsNotPassed(comparisons).filter(({ cell }) => cell.verdict !== 'unsupported'),
   ];
   const isCompared =
-    comparisons.length > 0 && overallMatrixVerdict({ ...matrix, lineUps: named }) === overallMatrixVerdict(matrix);
+    comparisons.length > 0 && matrixVerdict({ lineUps: named }).outcome === matrixVerdict(matrix).outcome;
   return {
     details: [gridText(named), differing.map(renderDiffering).join('\n')],
     verdict: matrixSummary(matrix),
@@ -88,13 +83,14 @@ export function untestedAreasOfMatrix({ lineUps, budget }: Matrix): string[] {
 
 function nextStep(matrix: Matrix): NextStep {
   const has = (source: CellSource) => allCells(matrix).some(({ cell }) => cell.source === source);
-  if (overallMatrixVerdict(matrix) === 'fail')
-    return ['Open the report, where each cell links to its steps, timeline and server logs.'];
+  const { outcome, failed } = matrixVerdict(matrix);
+  if (outcome === 'failed' && failed.every((cell) => failureKindOf(cell) === 'known')) return excuseStep(matrix);
+  if (outcome === 'failed') return ['Open the report, where each cell links to its steps, timeline and server logs.'];
   if (has('not startable')) return ['Fix what kept a release from starting, and run the same command again.'];
-  if (has('left out'))
-    return [`${matrix.budget?.seconds} s were not enough for all combinations. Run the same command to continue.`];
-  if (overallMatrixVerdict(matrix) === 'inconclusive')
-    return ['Run the same command again. It repeats only the combinations without a result.'];
+  const hasTargetFile = matrix.lineUps.some(({ titles = {} }) => Object.keys(titles).length > 0);
+  const more = hasTargetFile ? 'Raise --budget.' : 'Run the same command to continue.';
+  if (has('left out')) return [`${matrix.budget?.seconds} s were not enough for all combinations. ${more}`];
+  if (outcome === 'undecided') return ['Run the same command again.'];
   if (has('other shard'))
     return [
       'Merge this shard with the others:',
@@ -106,6 +102,14 @@ function nextStep(matrix: Matrix): NextStep {
     'Rehearse the upgrade with your configuration files:',
     switchlabCommand('rehearse', 'conf/ --from OLD_RELEASE --to NEW_RELEASE'),
   ];
+}
+
+function excuseStep({ lineUps }: Matrix): NextStep {
+  const releases = lineUps.flatMap(({ target }) => target.split(',')).map((name) => name.replace(/^apache:/, ''));
+  const [shipped, other] = new Set(releases.map(releaseListFile).filter(existsSync));
+  if (shipped === undefined || other !== undefined)
+    return ['To accept these known issues, list their ids in a file, and pass it to --known-failing.'];
+  return [`To accept the known issues of this release, add --known-failing ${shellQuoted(displayPath(shipped))}.`];
 }
 
 export function gridText(lineUps: readonly MatrixLineUp[]): string {
@@ -150,10 +154,10 @@ function signOf(cell: MatrixCell | undefined): string {
 }
 
 function renderDiffering({ lineUp, cell, servers }: ReturnType<typeof cellsNotPassed>[number]): string {
-  const { verdict, documented, observed, reason } = cell;
+  const { verdict, documented, reason } = cell;
   return [
     `${verdictWords[verdict!].toUpperCase()}  ${servers} (${lineUpTitle(lineUp)})`,
-    `  documented: ${cellOutcomeText(documented)}; seen: ${cellOutcomeText(observed ?? 'no result')}`,
+    `  documented: ${cellOutcomeText(documented)}; seen: ${observedText(cell)}`,
     ...(reason === null ? [] : [`  ${reason}`]),
   ].join('\n');
 }

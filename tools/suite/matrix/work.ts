@@ -14,6 +14,8 @@ const stockClientSeconds = 10;
 export interface PlannedCell extends CoverCandidate {
   /** The hash of everything that the result depends on. Line-ups share a cell if the same targets run in it. */
   readonly key: string;
+  /** False if a target file takes part, because the key cannot cover the programs that it starts. */
+  readonly isCacheable: boolean;
   readonly cell: DocumentedCell;
   readonly scenario: DefinedScenario;
 }
@@ -42,7 +44,8 @@ export function planLineUpCells(lineUp: LineUp, options: CellPlanningOptions): P
   const scenarios = scenariosOfFile(feature);
   const targets = parseTargets(lineUp.target, lineUp.guest, lineUp.roles);
   const profile = profileNameWithAccessControl(options.profile ?? targets.defaultProfile, options.accessControl);
-  const hashes = hashesOf(lineUp, targets);
+  const files = targetFilesByName(lineUp);
+  const hashes = hashesOf(lineUp, targets, files);
   const work = cells.map((cell): PlannedCell => {
     const scenario = scenarios.find(({ id, tags }) =>
       testsCell({ id, requirements: tags.map((tag) => tag.slice(1)) }, cell),
@@ -56,15 +59,18 @@ export function planLineUpCells(lineUp: LineUp, options: CellPlanningOptions): P
     const parts = cast.flatMap(({ role, target }) => [role, target, hashes.get(target)!]);
     const key = hashOf([suiteHash, cellName(cell), profile, String(seed), ...parts]);
     const seconds = secondsOf(scenario, profile) + (lineUp.client === null ? 0 : stockClientSeconds);
-    return { key, cell, scenario, seconds, facets: facetsOf(lineUp.name, cell, cast) };
+    const isCacheable = cast.every(({ target }) => !files.has(target));
+    return { key, isCacheable, cell, scenario, seconds, facets: facetsOf(lineUp.name, cell, cast) };
   });
   return { ...lineUp, targets, profile, work };
 }
 
-function hashesOf({ target, guest, roles, client }: LineUp, targets: Targets): Map<string, string> {
+function targetFilesByName({ target, guest, roles }: LineUp): Map<string, string> {
   const texts = [target, guest, ...Object.values(roles)].flatMap((list) => list?.split(',') ?? []);
-  // A target file defines its own name, so map that name back to the file.
-  const files = new Map(texts.filter(isTargetFile).map((file) => [parseOneTarget(file).name, file]));
+  return new Map(texts.filter(isTargetFile).map((file) => [parseOneTarget(file).name, file]));
+}
+
+function hashesOf({ client }: LineUp, targets: Targets, files: ReadonlyMap<string, string>): Map<string, string> {
   return new Map([
     ...targets.all.map(({ name }) => [name, hashOfTarget(files.get(name) ?? name)] as const),
     ...(client === null ? [] : [[client, hashOfStockClient(client)] as const]),

@@ -22,7 +22,7 @@ import { fixtureReport } from '../../report/fixture/run.ts';
 import { judgeHistory } from '../../../lab/judge/judge.ts';
 import { judgeRehearsal } from '../../../operate/upgrade/rehearsal/result/history-verdict.ts';
 import { lastingCase } from './commands.fixture.ts';
-import { matrixExitCode, overallMatrixVerdict } from '../../matrix/summary.ts';
+import { matrixExitCode, matrixVerdict } from '../../matrix/verdict.ts';
 import { referenceLineUp } from '../../matrix/line-up.ts';
 import { rehearsalOutcomeOf, rehearsalVerdictOf } from '../../../operate/upgrade/rehearsal/result/verdict.ts';
 import { scheduleOfCases } from '../../campaign/run-schedules.fixture.ts';
@@ -108,7 +108,7 @@ function ofMatrix(run: HealthyRun): Outcome {
   const states: CellStates = new Map([[ofResult.work[0]!.key, { source: 'played', tested: { result, folder: '.' } }]]);
   const report = lineUpRunReport(ofResult, states, { run: 'harms', seed: 1, feature: result.uri });
   const matrix = { ...empty, lineUps: [buildMatrixLineUp(ofResult, states, report, report, '.')] };
-  return { verdict: overallMatrixVerdict(matrix), exitCode: matrixExitCode(matrix), failed };
+  return { verdict: matrix.lineUps[0]!.cells[0]!.verdict!, exitCode: matrixExitCode(matrixVerdict(matrix)), failed };
 }
 
 /** The steps, trials and rollback have reported nothing, so only the history can fail the rehearsal. */
