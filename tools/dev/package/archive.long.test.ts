@@ -16,7 +16,7 @@ const script = `set -ex
 test "$(id -u)" != 0
 switchlab=../unpacked/switchlab
 trap '$switchlab cluster down' EXIT
-$switchlab doctor samples/production
+$switchlab doctor samples/production --version 5.5.1
 echo 'Caused by: java.lang.RuntimeException: Lock failed,MQ already started' | $switchlab explain - || test $? = 1
 $switchlab rehearse samples/production-4.9 --plan nameservers-one-by-one --no-way-back --json > rehearsal.json
 $switchlab cluster up

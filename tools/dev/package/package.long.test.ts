@@ -16,7 +16,7 @@ after(() => user[Symbol.asyncDispose]());
 const switchlab = (...args: string[]) => user.run('npx', ['--no-install', 'switchlab', ...args]);
 
 test("the installed package runs doctor on the user's files, and lists its plans", async () => {
-  const doctor = await switchlab('doctor', 'conf/production', '--json');
+  const doctor = await switchlab('doctor', 'conf/production', '--version', '5.5.1', '--json');
   assert.equal(doctor.code, 0, doctor.all);
   assert.equal((JSON.parse(doctor.out) as { files: unknown[] }).files.length, 11);
   const plans = await switchlab('list', 'plans', '--json');
