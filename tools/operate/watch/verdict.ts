@@ -1,7 +1,6 @@
 import type { Verdict } from '../../base/verdict.ts';
 import { allServers, isResponding, type Snapshot } from '../../model/cluster/snapshot.ts';
 import { type ProbeResult, totalsOf } from './probe-result.ts';
-import type { EventTally } from './summary.ts';
 
 export interface WatchVerdict extends Verdict {
   /** The acknowledged messages of the probe that were lost. */
@@ -10,11 +9,14 @@ export interface WatchVerdict extends Verdict {
   readonly isIncomplete: boolean;
 }
 
-/** @param probed null if there was no probe */
-export function watchVerdict(last: Snapshot, tally: EventTally, probed: ProbeResult | null): WatchVerdict {
+/**
+ * @param uncheckedStates the number of states that could not be read at some time
+ * @param probed null if there was no probe
+ */
+export function watchVerdict(last: Snapshot, uncheckedStates: number, probed: ProbeResult | null): WatchVerdict {
   const { acknowledged, lost, unchecked } = totalsOf(probed?.groups ?? []);
   const isLossOpen = probed !== null && (acknowledged === 0 || unchecked > 0);
-  const isIncomplete = isLossOpen || tally.unchecked.size > 0 || !allServers(last).every(isResponding);
+  const isIncomplete = isLossOpen || uncheckedStates > 0 || !allServers(last).every(isResponding);
   if (lost > 0) return { outcome: 'failed', lost, isIncomplete };
   return { outcome: isIncomplete ? 'undecided' : 'passed', lost, isIncomplete };
 }

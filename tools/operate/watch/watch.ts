@@ -97,7 +97,7 @@ export async function watch({
   const stops = probe && outages.all(endMs);
   if (probe !== null) say('Reading back the acknowledged messages …');
   const probed = probe && { atMs: endMs, ...outages.each(endMs), groups: await probe.readBack() };
-  const verdict = watchVerdict(now, tally, probed);
+  const verdict = watchVerdict(now, tally.unchecked.size, probed);
   const summary = watchSummary(endMs - beganMs, now, tally, stops, verdict);
   return { verdict, summary: probed === null ? summary : [...summary, ...probeResultLines(probed)], probed };
 }

@@ -13,7 +13,7 @@ function outcomeOfJunit(xml: string) {
 
 export function testVerdict(row: VerdictCase, options: TestOptions): void {
   const { command, when, outcome, says } = row;
-  test(`${command} is ${outcome} in all its outputs: ${when}`, options, async () => {
+  void test(`${command} is ${outcome} in all its outputs: ${when}`, options, async () => {
     const outputs = await withDir(({ path }) => row.run(path), { unsafeCleanup: true });
     const { exitCode, terminal, json, page, junit } = outputs;
     assert.equal(exitCode, exitCodes[outcome], terminal);
