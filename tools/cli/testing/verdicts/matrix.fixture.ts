@@ -18,9 +18,12 @@ function filesOf(run: string): Pick<Outputs, 'json' | 'page'> {
   };
 }
 
-/** Runs one cell, whose new servers start after the shell commands `before`. */
-async function oneCell(folder: string, before: string, ...more: string[]): Promise<Outputs> {
-  const selection = ['--new', scriptedTarget(folder, before), '--no-clients', '--no-reference', '--shard', '1/12'];
+/** A shard whose only cell has a new server. */
+const oneCell = ['--shard', '5/12'];
+
+/** Runs a matrix whose new servers start after the shell commands `before`. */
+async function runMatrix(folder: string, before: string, ...more: string[]): Promise<Outputs> {
+  const selection = ['--new', scriptedTarget(folder, before), '--no-clients', '--no-reference'];
   const outputs = await inChild(folder, ['matrix', ...selection, '--output', 'out', '--name', 'cell', ...more]);
   return { ...outputs, ...filesOf(path.join(folder, 'out/cell')) };
 }
@@ -31,7 +34,7 @@ const runCases = casesOf('matrix', [
     outcome: 'passed',
     says: /The combination behaves as documented\./,
     isSlow: true,
-    run: (folder) => oneCell(folder, ''),
+    run: (folder) => runMatrix(folder, '', ...oneCell),
   },
   {
     when: "the server's program no longer starts, after a run that passed",
@@ -39,8 +42,8 @@ const runCases = casesOf('matrix', [
     says: /The servers did not start in 1 of 1 combination\./,
     isSlow: true,
     async run(folder) {
-      assert.equal((await oneCell(folder, '')).exitCode, 0);
-      return await oneCell(folder, 'exit 1');
+      assert.equal((await runMatrix(folder, '', ...oneCell)).exitCode, 0);
+      return await runMatrix(folder, 'exit 1', ...oneCell);
     },
   },
   {
@@ -48,7 +51,7 @@ const runCases = casesOf('matrix', [
     outcome: 'undecided',
     says: /No result for .*Raise --budget\./,
     isSlow: true,
-    run: (folder) => oneCell(folder, '', '--budget', '1s'),
+    run: (folder) => runMatrix(folder, '', '--budget', '1s'),
   },
 ]);
 
