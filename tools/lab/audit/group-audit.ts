@@ -34,7 +34,7 @@ import { whyClientsAreNotServed } from './served-clients.ts';
 import { checkSlaveQueueEnds } from './slave-ends.ts';
 import { checkSlowReader } from './slow-reader.ts';
 
-type ChangeTiming = Pick<OperatorChangeOptions, 'waitsForSlavesMs' | 'offsetFlushMs'>;
+type ChangeTiming = Pick<OperatorChangeOptions, 'waitsForSlavesMs' | 'offsetFlushMs' | 'mustKeep'>;
 
 /**
  * The final checks of one broker group, shared by every kind of run: a scenario, a matrix cell, a search or a

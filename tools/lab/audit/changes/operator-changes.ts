@@ -30,6 +30,8 @@ export interface OperatorChangeOptions {
   readonly postponesMessageTypes: boolean;
   /** `flushConsumerOffsetInterval` of the brokers; `Infinity` if it is not known. */
   readonly offsetFlushMs: number;
+  /** False for an entry that an operator has removed from a broker's store on purpose. Default: true. */
+  readonly mustKeep?: (broker: string, entry: MetadataEntryName) => boolean;
 }
 
 /** Makes metadata changes on a group's master, as an operator would, and checks that later masters keep them. */
@@ -124,13 +126,13 @@ export class OperatorChanges {
   /** Reads from each running broker the entries that it must have. */
   async read(): Promise<Omit<TablesReading, 'atMs'>> {
     await this.#making;
-    const { observer, group, offsetFlushMs } = this.#group;
+    const { observer, group, offsetFlushMs, mustKeep = () => true } = this.#group;
     const master = (await observer.master(group).catch(() => null))?.name ?? null;
     const changes = [...this.#changes];
     const readMs = Date.now();
     const values: TableValue[] = [];
     for (const [entry, made] of Map.groupBy(changes, (change) => change.entry))
-      for (const { name, address } of this.#running)
+      for (const { name, address } of this.#running.filter((broker) => mustKeep(broker.name, entry)))
         if (allowedMetadataValues(made, name, observer.history, group, readMs, offsetFlushMs) !== null)
           values.push(tableValue(name, entry, await this.#read(entry, address)));
     return { type: 'tables', group, events: [...observer.history], changes, master, values, readMs, offsetFlushMs };
