@@ -9,13 +9,12 @@ import type { Violation } from '../judge/history/ledger.ts';
 import { type SafetyProbeResult, createProbeResult } from '../judge/probes.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { RecordObservation } from '../trial/trial.ts';
-import { replacesLog } from './effects.ts';
 import type { UpgradeLoad } from './load/upgrade-load.ts';
 import { watchedSiteGroup } from './load/watched-site.ts';
 import { demonstratesHarm } from './plan-file.ts';
 import type { UpgradePlan } from './plan.ts';
 import { isRunning, processOf, roleModeOf, type Site } from './site.ts';
-import { effectsOf } from './verbs/verbs.ts';
+import { SurvivingData } from './stores/surviving-data.ts';
 
 interface AuditedGroup {
   readonly watch: () => WatchedGroup;
@@ -25,10 +24,12 @@ interface AuditedGroup {
 }
 
 /**
- * Applies `GroupAudit` to each broker group of a site, and collects the violations. Checks that rely on a group's
- * stores are skipped if the plan does not promise to keep them.
+ * Applies `GroupAudit` to each broker group of a site, and collects the violations. A broker need not keep what
+ * the plan has discarded from its store. Every check that is left out is reported.
  */
 export class SiteAudit {
+  /** Give this to the plan's runner. */
+  readonly surviving = new SurvivingData();
   readonly #site: Site;
   readonly #plan: UpgradePlan;
   readonly #load: UpgradeLoad;
@@ -59,7 +60,11 @@ export class SiteAudit {
     });
     const audited = (name: string, joins: boolean): AuditedGroup => {
       const watch = () => watchedSiteGroup(site, name, load, deadlines, observe);
-      const audit = new GroupAudit(watch, this.#known, { waitsForSlavesMs: null, offsetFlushMs: Infinity });
+      const audit = new GroupAudit(() => this.#withWipedLogs(watch()), this.#known, {
+        waitsForSlavesMs: null,
+        offsetFlushMs: Infinity,
+        mustKeep: (broker, entry) => this.surviving.hasEntry(broker, entry),
+      });
       return { watch, audit, joins };
     };
     this.#groups = [false, true].flatMap((joins) => site.groups(joins).map((name) => audited(name, joins)));
@@ -79,21 +84,24 @@ export class SiteAudit {
    * changes only after this wait.
    */
   async awaitCopiedChanges(): Promise<void> {
-    if (this.#replacesStores) return;
-    const awaitCopy = async ({ audit }: AuditedGroup) => {
+    const awaitCopy = async ({ watch, audit }: AuditedGroup) => {
       await audit.changes.restore();
       this.#note(await audit.uncopiedChanges());
+      for (const { name } of replicasOf(watch()).filter(isServerRunning)) this.surviving.regainTables(name);
     };
     const elected = this.#running.filter(({ watch }) => watch().roles === 'elected');
     await Promise.all(elected.map((group) => awaitCopy(group).catch(ignoreUnlessLabBug)));
   }
 
   async check(): Promise<void> {
-    if (!this.#replacesStores) {
-      for (const { audit } of this.#running) this.#note([...(await audit.lostChanges()), ...audit.discardedLogs()]);
-      this.#note(this.#load.history.record(await this.#probeFirstEpochs()).violations);
+    for (const group of this.#groups) this.#reportLeftOut(group);
+    for (const { audit } of this.#running) this.#note([...(await audit.lostChanges()), ...audit.discardedLogs()]);
+    this.#note(this.#load.history.record(await this.#probeFirstEpochs()).violations);
+    if (demonstratesHarm(this.#plan)) {
+      for (const { audit } of this.#running)
+        audit.leavesOut('routes, clients and replicas, because the plan demonstrates a loss');
+      return;
     }
-    if (demonstratesHarm(this.#plan)) return;
     await this.#recordReadiness();
     for (const group of this.#running) await this.#checkGroup(group);
   }
@@ -134,12 +142,24 @@ export class SiteAudit {
     return this.#groups.filter(({ watch }) => replicasOf(watch()).some(isServerRunning));
   }
 
-  /**
-   * True if the plan replaces commit logs. Such a plan specifies its own guarantees, so the checks for lost changes and
-   * discarded logs are skipped.
-   */
-  get #replacesStores(): boolean {
-    return this.#plan.stages.some(({ steps }) => steps.some((step) => replacesLog(effectsOf(step.do))));
+  #withWipedLogs(group: WatchedGroup): WatchedGroup {
+    const servers = group.servers.map((server) =>
+      Object.assign(server, { isWiped: this.surviving.hasNewLogFiles(server.name) }),
+    );
+    return { ...group, servers };
+  }
+
+  #reportLeftOut({ watch, audit, joins }: AuditedGroup): void {
+    const group = watch();
+    const running = replicasOf(group).filter(isServerRunning);
+    if (running.length === 0 && !joins) audit.leavesOut(`${group.name}, because none of its brokers runs`);
+    if (running.length > 0 && joins)
+      audit.leavesOut(`whether ${group.name} has the topics, groups and offsets of an older group, because it is new`);
+    for (const { name } of running) {
+      const tables = this.surviving.discardedTables(name).join(', ');
+      if (tables !== '') audit.leavesOut(`the ${tables} of ${name}, because the plan discards them`);
+      if (this.surviving.hasNewLogFiles(name)) audit.leavesOut(`whether ${name} keeps its commit log files, because the plan replaces them`);
+    }
   }
 
   /**
@@ -148,9 +168,9 @@ export class SiteAudit {
    */
   async #probeFirstEpochs(): Promise<SafetyProbeResult> {
     if (this.#plan.start.roles !== 'fixed') return createProbeResult('first-epochs', false);
-    const elected = this.#site.brokers.filter(
-      (member) => !member.joins && isRunning(member) && roleModeOf(member.prepared.config) === 'elected',
-    );
+    const elected = this.#site.brokers
+      .filter((member) => !member.joins && isRunning(member) && roleModeOf(member.prepared.config) === 'elected')
+      .filter(({ name }) => this.surviving.has(name, 'messages'));
     const begins = await Promise.all(
       elected.map(async ({ name }) => {
         const [first] = (await this.#site.observer.epochs(name)).epochList;

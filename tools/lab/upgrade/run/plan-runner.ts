@@ -25,6 +25,7 @@ import { InitialState } from './initial-state.ts';
 import { isRunning, type Site, type SiteMember, groupsOf } from '../site.ts';
 import { offsetsCopyPeriodMs } from '../conditions/slave-conditions.ts';
 import { convertStores } from '../stores/store-conversion.ts';
+import type { SurvivingData } from '../stores/surviving-data.ts';
 import { waitUntilConditionHolds } from '../conditions/until-holds.ts';
 import { isTaskNeeded } from './group-record.ts';
 import { inTaskOrder, type RollbackTask, type ScriptRollback } from '../script/rollback-task.ts';
@@ -36,6 +37,8 @@ export interface PlanRunnerOptions {
   readonly load: Load;
   readonly deadlines: Profile['deadlines'];
   readonly onEvent: (event: PlanEvent) => void;
+  /** Is told what each step and rollback does to a store. */
+  readonly surviving?: SurvivingData;
   /** Called before each step. Returning false stops the run. A rehearsal waits for its user here. */
   readonly mayGoOn?: (step: ScriptStep) => Promise<boolean>;
   /** Also runs harmful steps and steps with unmet preconditions, so that the damage can be measured. */
@@ -289,6 +292,7 @@ export class PlanRunner {
     };
     for (const member of step.members) {
       if (effects.process === 'starts' && !isRunning(member)) this.#initial.recordStart(member);
+      this.#options.surviving?.apply(effects, member, this.masters);
       const text = await verbs[action.verb].run?.(member, context);
       if (text) report(text);
     }

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import type { Effects } from '../effects.ts';
 import { type SiteMember, raftIdOf } from '../site.ts';
 import type { StepContext } from './step-context.ts';
 
@@ -27,9 +28,14 @@ export function applyStoreEffects(member: SiteMember, step: StepContext): void {
 }
 
 /** Whether a step removes a file from the stores of its members. */
-export function removesStoreFile({ effects: { removedFiles } }: StepContext, file: string): boolean {
+export function removesStoreFile({ effects: { removedFiles } }: Pick<StepContext, 'effects'>, file: string): boolean {
   if (removedFiles === undefined) return false;
   return 'only' in removedFiles ? covers(removedFiles.only, file) : !covers(removedFiles.except, file);
+}
+
+/** Whether a step copies a file into the stores of its members. */
+export function copiesStoreFile({ copy }: Effects, file: string): boolean {
+  return copy !== undefined && (copy.only === undefined || covers(copy.only, file));
 }
 
 export function removesLog(step: StepContext, member: SiteMember): boolean {
@@ -61,12 +67,12 @@ function removeFiles(member: SiteMember, step: StepContext): void {
 }
 
 function copyStore(member: SiteMember, { effects, state, masters }: StepContext): void {
-  const { from, only } = effects.copy!;
+  const { from } = effects.copy!;
   const master = masters.get(member.replaces ?? member.group ?? '');
   const source = from === 'kept' || master === undefined ? state.initialOf(member) : state.of(master);
   const { store, hasTopics, hasOldRecords, hasEpochs, hasRecords } = source;
-  if (only === undefined || covers(only, 'config/topics.json')) state.change(member, { hasTopics });
-  if (only === undefined || covers(only, 'commitlog/0'))
+  if (copiesStoreFile(effects, 'config/topics.json')) state.change(member, { hasTopics });
+  if (copiesStoreFile(effects, 'commitlog/0'))
     state.change(member, {
       store,
       hasOldRecords,

@@ -5,6 +5,7 @@ import { isLoss } from '../../../lab/judge/checks.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
+import { capabilities, type Capability } from '../../../lab/targets/capabilities.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
 import { createLoadTopic, topic } from '../../../lab/upgrade/load/load-topic.ts';
@@ -99,6 +100,8 @@ export interface RehearsalResult {
    * `evidence`.
    */
   readonly shownIssues?: readonly string[];
+  /** The checks that the audit has left out, each with the reason. */
+  readonly notChecked?: readonly string[];
 }
 
 const messagesPerSecond = 100;
@@ -231,8 +234,11 @@ export class Rehearsal implements AsyncDisposable {
     await this.#runStartupPart(() => load.awaitFlow(groups, warmUpMessageCount));
     const synchronous = synchronousGroups(site);
     const shownIssues: string[] = [];
+    const notChecked = new Set<string>();
     const audit = new SiteAudit(site, plan, load, deadlines, (kind, value, text) => {
       if (kind === auditNotes.knownIssue) shownIssues.push(String(value));
+      else if (kind === auditNotes.notChecked) notChecked.add(String(value));
+      else if (kind === auditNotes.skipped) notChecked.add(capabilities[value as Capability]);
       else onProgress(text);
     });
     await audit.begin();
@@ -243,6 +249,7 @@ export class Rehearsal implements AsyncDisposable {
       load,
       deadlines,
       onEvent: (event) => onEvent(eventIn(withUserPaths, event)),
+      surviving: audit.surviving,
       showTheLoss,
       provokes: true,
       mayGoOn: async (step) => {
@@ -304,6 +311,7 @@ export class Rehearsal implements AsyncDisposable {
       wayBack: back?.result ?? null,
       evidence: { ...evidence, violations },
       shownIssues,
+      notChecked: [...notChecked],
     };
   }
 

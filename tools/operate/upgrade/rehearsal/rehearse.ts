@@ -228,6 +228,7 @@ async function runRehearsal(
     notes,
     lines,
     checks: result.evidence?.checked,
+    notChecked: result.notChecked,
     warnings: warningFields(result.script),
     outages: measuredOutages(result),
     skipped: (result.run.gaps ?? []).filter(({ isSkipped }) => isSkipped),

@@ -4,7 +4,7 @@ import type { RehearsalOptions, RehearsalResult } from '../rehearsal.ts';
 
 export const dryRunScope = () => t`Nothing was rehearsed: this is a dry run, which starts no server.`;
 
-type Rehearsed = Pick<RehearsalResult, 'script' | 'failover' | 'wayBack'> & {
+type Rehearsed = Pick<RehearsalResult, 'script' | 'failover' | 'wayBack' | 'notChecked'> & {
   readonly run: Pick<RehearsalResult['run'], 'steps'>;
 };
 
@@ -18,7 +18,7 @@ export function rehearsalScopeOf(settings: Settings, rehearsed: Rehearsed): [reh
 
 export function summarizeRehearsedParts(
   { from, to, stores }: Settings,
-  { script, run, failover, wayBack }: Rehearsed,
+  { script, run, failover, wayBack, notChecked = [] }: Rehearsed,
 ): { servers: string; done: string[]; missing: string[] } {
   const reached = run.steps.filter(({ outcome }) => outcome !== 'refused').length;
   const total = script.length;
@@ -37,6 +37,7 @@ export function summarizeRehearsedParts(
     ...(standIns.length === 0 ? [] : [`Apache RocketMQ ${standIns.join(t` and `)}`]),
     ...(reached === total ? [] : [t`the steps from ${reached + 1} on`]),
     ...those(false),
+    ...notChecked,
     t`the runbook's commands, with your scripts, units, images or manifests`,
     t`your clients and proxies`,
   ];
