@@ -67,3 +67,33 @@ test('the HTML runbook copies commands, persists its checkboxes, and includes th
   assert.equal(await page.locator('button:visible').count(), 0);
   assert.deepEqual(errors, []);
 });
+
+test("two tabs of one runbook keep and show each other's ticks", { skip }, async (t) => {
+  await using folder = await temporaryFolder();
+  const { runbook } = await runbookFor({
+    paths: ['start-scripts', 'new-controllers'],
+    plan: 'master-slave-beside-old-nameservers',
+  });
+  const file = path.join(folder.path, 'window.html');
+  writeFileSync(file, renderRunbookHtml(runbook));
+  const browser = await chromium.launch({ executablePath: executablePath!, args: ['--no-sandbox', '--disable-gpu'] });
+  t.after(() => browser.close());
+  const context = await browser.newContext();
+  const first = await context.newPage();
+  const second = await context.newPage();
+  for (const tab of [first, second]) await tab.goto(pathToFileURL(file).href);
+
+  await first.check('#step-2-1');
+  await second.check('#step-3-1');
+  await first.reload();
+  assert.deepEqual([await first.isChecked('#step-2-1'), await first.isChecked('#step-3-1')], [true, true]);
+
+  await second.locator('#step-2-1:checked').waitFor();
+  await second.uncheck('#step-2-1');
+  await first.locator('#step-2-1:not(:checked)').waitFor();
+  assert.equal(await first.isChecked('#step-3-1'), true);
+
+  first.on('dialog', (dialog) => void dialog.accept());
+  await first.click('#clear');
+  await second.locator('#step-3-1:not(:checked)').waitFor();
+});

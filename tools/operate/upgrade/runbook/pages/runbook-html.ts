@@ -32,16 +32,24 @@ const boxes = [...document.querySelectorAll('input')];
 function withStorage(work) {
   try { work(); } catch { document.getElementById('unsaved').hidden = false; }
 }
-withStorage(() => {
-  const ticked = new Set(JSON.parse(localStorage.getItem(key) ?? '[]'));
+const stored = () => new Set(JSON.parse(localStorage.getItem(key) ?? '[]'));
+const show = () => withStorage(() => {
+  const ticked = stored();
   for (const box of boxes) box.checked = ticked.has(box.id);
 });
-const save = () => withStorage(() => localStorage.setItem(key, JSON.stringify(boxes.filter((box) => box.checked).map((box) => box.id))));
-addEventListener('change', save);
+addEventListener('pageshow', show);
+addEventListener('storage', show);
+// Another tab may have changed the list, so change only this box's entry.
+addEventListener('change', ({ target }) => withStorage(() => {
+  const ticked = stored();
+  if (target.checked) ticked.add(target.id);
+  else ticked.delete(target.id);
+  localStorage.setItem(key, JSON.stringify([...ticked]));
+}));
 document.getElementById('clear').onclick = () => {
   if (!confirm('${t`Clear all ticks?`}')) return;
   for (const box of boxes) box.checked = false;
-  save();
+  withStorage(() => localStorage.removeItem(key));
 };
 for (const button of document.querySelectorAll('.code button')) button.onclick = async () => {
   const pre = button.previousElementSibling;
