@@ -4,7 +4,6 @@ import { type OperatorCheck, subjectFinderFor, type SubjectFinder, checksForCond
 import {
   type Instruction,
   type InstructionPart,
-  type CommandPart,
   textPart,
   distinctByJson,
 } from '../../../lab/upgrade/instructions/instruction.ts';
@@ -26,7 +25,6 @@ import { whenToSkipTaskText } from './task-triggers.ts';
 import type { Effects } from '../../../lab/upgrade/effects.ts';
 import { verbs, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import type { CheckedFiles, BeforeOrAfterStep } from './checks/check-subject.ts';
-import { mqadminIndex } from './checks/mqadmin-outcome.ts';
 import { testCommandLine } from './checks/output-test.ts';
 import { folderHint, folderText } from './instruction-text.ts';
 
@@ -191,37 +189,12 @@ function printedWork(
     checksForConditions(subjectOf({ ...step, action }, moment), conditions);
   const printed = (check: OperatorCheck) => printedCheck(check, outlineOf);
   const { condition } = effectsOf(action);
-  const ofWait = condition === undefined ? [] : checks(begin, [condition]);
-  const awaited = ofWait.map(printed);
+  const awaited = condition === undefined ? [] : checks(begin, [condition]).map(printed);
   const others = checks(
     end,
     after.filter((later) => later !== condition),
   ).map(printed);
-  const replaced = new Set(ofWait.flatMap(({ commands }) => commands.map(subcommandOf)));
-  const queries = hand.flatMap(({ parts }) => parts.filter(isQuery));
-  const replacesQueries = queries.length > 0 && queries.every((query) => replaced.has(subcommandOf(query)));
-  return {
-    before: [...checks(begin, before), ...more].map(printed),
-    hand: replacesQueries ? withoutQueries(hand) : hand,
-    after: [...awaited, ...others],
-  };
-}
-
-const isQuery = (part: InstructionPart): part is CommandPart => part.kind === 'command' && part.readOnly === true;
-const subcommandOf = (query: CommandPart) => query.argv[mqadminIndex(query) + 1];
-
-/**
- * Removes the queries from the instructions of a wait, because the check that follows replaces them. Repeated prose is
- * kept only once.
- */
-function withoutQueries(hand: readonly Instruction[]): Instruction[] {
-  const parts = hand.flatMap((instruction) => instruction.parts.filter((part) => !isQuery(part)));
-  const prose = parts.map((part) =>
-    part.kind === 'text' ? textPart(part.text.replace(/:$/, '.').replace(/：$/, '。')) : part,
-  );
-  return parts.every(({ kind }) => kind === 'text')
-    ? [{ host: hand[0]?.host ?? null, parts: distinctByJson(prose) }]
-    : [...hand];
+  return { before: [...checks(begin, before), ...more].map(printed), hand, after: [...awaited, ...others] };
 }
 
 function printedCheck(

@@ -7,7 +7,7 @@ import { instructionTemplateOfStep } from '../../../lab/upgrade/verbs/verbs.ts';
 import { checksForConditions, subjectFinderFor } from './checks/checks.ts';
 import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
-import { instructionLines } from './instruction-text.ts';
+import { commandLine, instructionLines } from './instruction-text.ts';
 import { planNames, readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { renderMarkdown } from './pages/runbook-markdown.ts';
@@ -15,7 +15,9 @@ import { renderRunbookHtml } from './pages/runbook-html.ts';
 import { runbookFor } from '../testing/cases.fixture.ts';
 import { runbookOf } from './runbook.ts';
 import { sampleControllers } from '../testing/samples.fixture.ts';
-import { stepsFileSchema } from './steps-file.ts';
+import { dryRunOf } from '../testing/dry-run.fixture.ts';
+import { nightSite } from '../testing/night-site.fixture.ts';
+import { type StepsFile, stepsFileSchema } from './steps-file.ts';
 
 const samples = path.join(projectRoot, 'configs/samples');
 const aligned = { paths: ['production-4.9', ...sampleControllers], base: samples, plan: 'master-slave-aligned' };
@@ -175,4 +177,21 @@ test('the conclusion and the two answers are the boldest lines of a dry run, and
   assert.match(page, /<li>broker-a: writes stop at step 9 and resume at step 19\./);
   assert.match(page, /<pre><small>JAVA_HOME=[^<]*\/bin\/<\/small><b>mqadmin clusterList /);
   assert.match(page, /In the folder where the host has start-broker\.sh \(\S+ in your files\):/);
+});
+
+test('the page shows every query of a step and of its rollback, also where a check asks the same', async () => {
+  const { written } = await dryRunOf(nightSite(), { from: '4.9.7', to: '5.5.1' });
+  const page = ['window.md', 'rollback.md'].map((name) => String(written.get(name))).join('\n');
+  const { steps } = JSON.parse(String(written.get('steps.json'))) as StepsFile;
+  const entries = steps.flatMap(({ back, ...step }) => [step, back ?? [], back?.tasks ?? []].flat());
+  const queries = entries
+    .flatMap(({ hand }) => hand.flatMap(({ parts }) => parts))
+    .flatMap((part) => (part.kind === 'command' && part.readOnly ? commandLine(part) : []));
+  const lines = page.split('\n').map((line) => line.replace(/ &&$/, ''));
+  assert.ok(queries.length > 0);
+  assert.deepEqual(
+    queries.filter((query) => !lines.includes(query)),
+    [],
+  );
+  assert.match(page, /Repeat them until .*:\n```sh\n.*brokerStatus.*\n.*brokerStatus/);
 });
