@@ -7,6 +7,12 @@ import { t } from '../../../base/text/language.ts';
 import { command, type InstructionPart, textPart } from './instruction.ts';
 import type { InstructionContext } from './instruction-context.ts';
 
+/**
+ * A system topic of every broker, which no setting makes read-only. Its route therefore shows whether the broker as a
+ * whole accepts writes.
+ */
+export const alwaysWritableTopic = 'SELF_TEST_TOPIC';
+
 type Permission = '4' | '6';
 
 /** Returns the instructions that change a setting of a running broker, and leave its configuration file as it was. */

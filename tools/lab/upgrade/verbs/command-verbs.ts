@@ -9,6 +9,7 @@ import {
 } from '../commands/admin-call.ts';
 import { type Condition, conditionMeanings } from '../conditions/condition.ts';
 import { absentKeyDefaults } from '../run/initial-state.ts';
+import { alwaysWritableTopic } from '../instructions/write-permission.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import { adminTargetStoppedRule } from '../rules/process-rules.ts';
@@ -68,7 +69,7 @@ const queries: Readonly<Partial<Record<Condition, TemplatePart>>> = {
   'group unknown': record,
   online: mqadminQuery('clusterList', '-n', '{namesrvs}'),
   acknowledged: mqadminQuery('clusterList', '-n', '{namesrvs}'),
-  'writes forbidden': mqadminQuery('topicRoute', '-n', '{namesrvs}', '-t', '{group}'),
+  'writes forbidden': mqadminQuery('topicRoute', '-n', '{namesrvs}', '-t', alwaysWritableTopic),
 };
 const queriesFor = (condition: Condition) =>
   [queries[condition] ?? waits[condition] ?? []].flat().filter((part) => typeof part !== 'string');

@@ -30,6 +30,7 @@ const {
 } = golden;
 const behind = status.replace('2602200', '999');
 const busy = list.replace('0.00(', '9.50(');
+const readOnlyRoute = route.replace('"perm":6', '"perm":4');
 const noMaster = record.replace(/(#MasterAddr\t).*/, '$1null');
 
 /** The recorded pair: its master has the port 20208. */
@@ -41,7 +42,7 @@ async function pairSubject(): Promise<CheckSubject> {
       brokerRole: brokerId === 0 ? 'SYNC_MASTER' : 'SLAVE',
       brokerIP1: '127.0.0.1',
       listenPort,
-      namesrvAddr: '127.0.0.1:9876',
+      namesrvAddr: '127.0.0.1:9876;127.0.0.1:9877',
     });
   const files = await planForFiles({ 'm.conf': broker(0, 20208), 's.conf': broker(1, 20204) }, 'fixed-roles');
   return subjectFinderFor(files)(files.script.find(({ effects }) => effects.writes === 'forbids')!, 'before');
@@ -70,11 +71,18 @@ const cases: readonly (readonly [Condition, passing: readonly string[], ...faili
     [list.replaceAll('broker-a', 'broker-b')],
   ],
   ['acknowledged', [busy], [list]],
-  ['writes forbidden', [route.replace('"perm":6', '"perm":4')], [route]],
+  [
+    'writes forbidden',
+    [readOnlyRoute, readOnlyRoute + route.replaceAll('broker-a', 'broker-a2')],
+    [route, route],
+    [readOnlyRoute, route],
+    [readOnlyRoute],
+    [readOnlyRoute, route + readOnlyRoute.replaceAll('broker-a', 'broker-a2')],
+  ],
   ['caught up', [behind, status], [status, behind], [status]],
   ['aligned', [status, status], [behind, status], [status]],
   ['not aligned', [behind, status], [status, status], [status]],
-  ['not online', [list.replaceAll('broker-a', 'broker-b')], [list]],
+  ['not online', [list, list].map((text) => text.replaceAll('broker-a', 'broker-b')), [list, list]],
   ['not written', [status, status], [behind, status], [status]],
   [
     'queues built',

@@ -2,6 +2,7 @@
 import { parseAddress } from '../../../../../reference-impl/base/address.ts';
 import { t } from '../../../../base/text/language.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { alwaysWritableTopic } from '../../../../lab/upgrade/instructions/write-permission.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { type CheckRowBuilders, withOutputTest } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
@@ -62,15 +63,17 @@ export const serverChecks = {
     const rules = `${rowsOfGroups(subject)}$3 == 0 && $6 + 0 > 0 { busy++ }`;
     return [withOutputTest(row, { rules, passes: `busy >= ${subject.hasManyGroups ? 1 : subject.groups.length}` })];
   },
-  // Query the route of the topic that is named after the group, because every broker has such a topic.
   'writes forbidden': (subject) =>
     subject.groups.map((group) => {
+      const namesrvs = (subject.first.labels.namesrvs ?? '').split(';');
       const row = {
-        expected: t`The route of ${group} has no writable queue.`,
-        commands: [subject.ask(['topicRoute', '-n', subject.first.labels.namesrvs ?? '', '-t', group])],
+        expected: t`No NameServer lists a writable queue of ${group}.`,
+        commands: namesrvs.map((address) => subject.ask(['topicRoute', '-n', address, '-t', alwaysWritableTopic])),
         remedy: t`Repeat the command that forbids writes, and read its output.`,
       };
-      return withOutputTest(row, { rules: '/"perm": *[0145]/ { closed++ }', passes: 'closed' });
+      // The route has the queues of all groups. In each entry, the group's name precedes the permission.
+      const rules = `/"brokerName"/ { ours = index($0, ${awkString(`"${group}"`)}) } ours && /"perm": *[0145]/ { closed++ }`;
+      return withOutputTest(row, { rules, passes: `closed == ${namesrvs.length}` });
     }),
   'routes refreshed': () => [
     { expected: t`Writes have been forbidden for 30 s.`, test: { sources: [sleepCommand(30)] } },

@@ -95,8 +95,8 @@ export const expectations = {
     isMet: async (console) => (await listed(console)).some((row) => Number.parseFloat(row[5]!) > 0),
   },
   'writes forbidden': {
-    commands: ['topicRoute -n {namesrv} -t {group}'],
-    isMet: async ({ run }) => (await run())?.includes('"perm":4') === true,
+    commands: ['topicRoute -n {namesrv} -t SELF_TEST_TOPIC'],
+    isMet: async ({ run, group }) => new RegExp(`"brokerName":"${group}",\\s*"perm":4`).test((await run()) ?? ''),
   },
   'not written': { commands: [brokerStatus], isMet: isNotWritten },
   aligned: {
