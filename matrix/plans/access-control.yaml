@@ -8,7 +8,7 @@ about: >-
 goal: access-control
 rank: 2
 takeIf: NameServers and controllers already run the new release, or the release does not change
-outage: one group at a time refuses writes while its brokers restart; the only group of a cluster fails over instead
+outage: one group at a time refuses writes while its brokers restart; the other groups stay available
 requirements: [CTL-ACC-01, CTL-ACC-02, CTL-ACC-03, CTL-OPS-04]
 from: '>=5.3.0'
 to: '>=5.3.0'
@@ -28,9 +28,8 @@ steps:
   - title: Migrate the broker group
     for: each group
     steps:
-      # The only group of a cluster keeps accepting writes, because no other can take them.
-      - { forbid writes: replicas, onlyWithOtherGroups: true }
-      - { wait: caught up, onlyWithOtherGroups: true }
+      - { forbid writes: replicas, prevents: &busy half-written-message-survives-crash }
+      - { wait: caught up, prevents: *busy }
       - title: Migrate each slave
         for: each slave
         steps: &broker
@@ -60,7 +59,7 @@ steps:
       - title: Migrate each master
         for: each master
         steps: *broker
-      - { allow writes: replicas, onlyWithOtherGroups: true }
+      - { allow writes: replicas, prevents: *busy }
   - title: Finish the migration
     for: once
     steps:

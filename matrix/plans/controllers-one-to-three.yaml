@@ -6,7 +6,7 @@ about: >-
   data.
 goal: more-controllers
 rank: 1
-outage: one group at a time refuses writes while its brokers restart; the only group of a cluster fails over instead
+outage: one group at a time refuses writes while its brokers restart; the other groups stay available
 requirements: [CTL-DEP-04, CTL-CFG-03]
 from: '>=5.1.1'
 to: '>=5.1.1'
@@ -33,13 +33,12 @@ steps:
   - title: Restart the broker group
     for: each group
     steps:
-      # The only group of a cluster keeps accepting writes, because no other can take them.
-      - { forbid writes: replicas, onlyWithOtherGroups: true }
-      - { wait: caught up, onlyWithOtherGroups: true }
+      - { forbid writes: replicas, prevents: &busy half-written-message-survives-crash }
+      - { wait: caught up, prevents: *busy }
       - title: List all three controllers in each slave's controllerAddr
         for: each slave
         steps: &broker [stop, { set: { controllerAddr: '{controllers}' } }, start]
       - title: List all three controllers in each master's controllerAddr
         for: each master
         steps: *broker
-      - { allow writes: replicas, onlyWithOtherGroups: true }
+      - { allow writes: replicas, prevents: *busy }

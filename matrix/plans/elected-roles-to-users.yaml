@@ -6,7 +6,7 @@ about: >-
   upgraded first.
 goal: access-control
 rank: 1
-outage: one group at a time refuses writes while its brokers restart; the only group of a cluster fails over instead
+outage: one group at a time refuses writes while its brokers restart; the other groups stay available
 requirements: [CTL-UPG-01, CTL-DEP-04, CTL-ACC-01, CTL-ACC-02, CTL-ACC-03, CTL-OPS-04]
 from: '>=5.1.1'
 to: '>=5.3.3'

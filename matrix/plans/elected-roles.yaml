@@ -5,7 +5,7 @@ about: >-
   master stops, another replica takes over before it is restarted. If there are other groups, they take the writes meanwhile.
 goal: new-release
 rank: 1
-outage: one group at a time refuses writes while its brokers restart; the only group of a cluster fails over instead
+outage: one group at a time refuses writes while its brokers restart; the other groups stay available
 requirements: [CTL-UPG-01, CTL-DEP-04, CTL-CFG-05, CTL-DSN-20, CTL-OPS-04]
 from: '>=5.1.1'
 to: '>=5.1.1'
@@ -15,9 +15,8 @@ steps:
   - title: Upgrade the broker group
     for: each group
     steps:
-      # The only group of a cluster keeps accepting writes, because no other can take them.
-      - { forbid writes: replicas, onlyWithOtherGroups: true }
-      - { wait: caught up, onlyWithOtherGroups: true }
+      - { forbid writes: replicas, prevents: &busy half-written-message-survives-crash }
+      - { wait: caught up, prevents: *busy }
       - title: Upgrade each slave
         for: each slave
         steps: [{ stop: it, after: [stopped, acknowledged] }, upgrade, keep synchronous, start]
@@ -34,4 +33,4 @@ steps:
           - upgrade
           - keep synchronous
           - start
-      - { allow writes: replicas, onlyWithOtherGroups: true }
+      - { allow writes: replicas, prevents: *busy }

@@ -5,7 +5,7 @@ about: >-
   replica takes its place.
 goal: restart
 rank: 1
-outage: one group at a time refuses writes while its brokers restart; the only group of a cluster fails over instead
+outage: one group at a time refuses writes while its brokers restart; the other groups stay available
 requirements: [CTL-DSN-20, CTL-OPS-04]
 from: '>=5.1.1'
 to: '>=5.1.1'
@@ -14,13 +14,12 @@ steps:
   - title: Restart the broker group
     for: each group
     steps:
-      # The only group of a cluster keeps accepting writes, because no other can take them.
-      - { forbid writes: replicas, onlyWithOtherGroups: true }
-      - { wait: caught up, onlyWithOtherGroups: true }
+      - { forbid writes: replicas, prevents: &busy half-written-message-survives-crash }
+      - { wait: caught up, prevents: *busy }
       - title: Restart each slave
         for: each slave
         steps: [restart]
       - title: Restart each master
         for: each master
         steps: [restart]
-      - { allow writes: replicas, onlyWithOtherGroups: true }
+      - { allow writes: replicas, prevents: *busy }

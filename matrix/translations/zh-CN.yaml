@@ -1647,6 +1647,8 @@
   "没有步骤会恢复它。请检查 {0}，或接受这项变化。"
 "Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas={0}, or accept the change.":
   "未开启 allAckInSyncStateSet 时，无论 minInSyncReplicas 是多少，Master 都只等待 inSyncReplicas 个 Broker。请加上 --configure inSyncReplicas={0} 重新演练，或接受这项变化。"
+"{0} {1} prevented that in tests, but those runs lost other messages in a restart, for an unknown reason. Rehearse again with --configure {2}, or accept the risk.":
+  "{0}在测试中，{1} 避免了这个问题，但那些测试在重启时丢失了其他消息，原因不明。请加上 --configure {2} 重新演练，或者接受这个风险。"
 "A master that has lost its slaves keeps acknowledging messages.{0}":
   "失去所有 Slave 的 Master 仍会继续确认消息。{0}"
 "{0} Rehearse again with --configure minInSyncReplicas={1}, or accept the risk.":
@@ -3575,8 +3577,6 @@
   "用此命令继续："
 "To rule that out, forbid writes to the group before that step, and let the slave catch up.":
   "要排除这种风险，请在该步骤之前禁止写入该组，并等 Slave 追上。"
-"That avoids downtime for the only group. If you prefer downtime to this risk, stop your producers before that step.":
-  "这样唯一的 Broker 组就不必停写。如果宁可停写也不愿承担这一风险，请在该步骤之前停止生产者。"
 "The steps, their checks and their rollback":
   "各步骤及其检查和回滚"
 "If a check fails":
@@ -3623,8 +3623,8 @@
   "有消息写入 {0}。"
 "Producers need up to 30 s to return to a group, and this check cannot pass while none is sending. Read their logs.":
   "生产者最多需要 30 秒才会重新向该组发送；没有生产者发送时，此项检查无法通过。请查看生产者的日志。"
-"The route of {0} has no writable queue.":
-  "{0} 的路由中没有可写队列。"
+"No NameServer lists a writable queue of {0}.":
+  "任何 NameServer 都没有列出 {0} 的可写队列。"
 "Swap the two brokers, as the step says.":
   "请按该步骤的说明对调这两个 Broker。"
 "{0} has accepted writes for 30 s, so that producers know it again.":

@@ -29,6 +29,8 @@ export interface PlanStep extends ServerSelection {
   readonly harm?: PlanHarm;
   /** The known issue that the step avoids. */
   readonly avoids?: string;
+  /** The known issue that the step prevents, at the cost of downtime for a cluster with one group. */
+  readonly prevents?: string;
   readonly onlyTo?: string;
   readonly onlyOn?: '4.x' | '5.x';
   readonly onlyWith?: readonly string[];

@@ -78,6 +78,11 @@ const stepKeys = z.strictObject({
   onlyOn: z.enum(['4.x', '5.x']).optional().describe('The step applies only to servers of this series.'),
   onlyWith: z.array(text).min(1).optional().describe('The step applies only to servers that enable one of these keys.'),
   onlyWithOtherGroups: z.boolean().optional().describe('The step applies only if the cluster has several groups.'),
+  prevents: text
+    .optional()
+    .describe(
+      'The id of a known issue. A cluster with one group skips the step if --accept names the issue, or in a scenario.',
+    ),
   requirement: requirementIdSchema.optional().describe('The statement that the step rests on.'),
 });
 const bareVerb = word([...planVerbs.filter(verbTakesSelector), 'upgrade', 'restart']);

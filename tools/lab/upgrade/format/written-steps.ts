@@ -43,14 +43,15 @@ export function expandWrittenStep(written: WrittenStep | string, around: StepPar
     throw mistake(`"${action.verb}" already names its servers. Remove "on".`);
   if (step.rollback !== undefined && step.noReturn !== undefined)
     throw mistake('This step has both rollback and noReturn.');
-  if (step.avoids !== undefined && !knownIssues().some(({ id }) => id === step.avoids))
-    throw mistake(`"${step.avoids}" is not a known issue. The names of the files in matrix/known-issues are the ids.`);
+  for (const issue of [step.avoids, step.prevents])
+    if (issue !== undefined && !knownIssues().some(({ id }) => id === issue))
+      throw mistake(`"${issue}" is not a known issue. The names of the files in matrix/known-issues are the ids.`);
   const { hand, note, before, after, noReturn, harm, avoids, onlyTo, onlyOn, onlyWith, onlyWithOtherGroups } = step;
   const rollback =
     typeof step.rollback === 'object'
       ? { do: actionIn(step.rollback, mistake)?.action, after: step.rollback.after, hand: step.rollback.hand }
       : step.rollback && null;
-  const limits = { avoids, onlyTo, onlyOn, onlyWith, onlyWithOtherGroups };
+  const limits = { avoids, prevents: step.prevents, onlyTo, onlyOn, onlyWith, onlyWithOtherGroups };
   const common = { do: action, place, hand, note, noReturn, harm, ...limits };
   if (step.do !== undefined && hand !== undefined) {
     // In the long form (`do` with `hand`), the step gets no defaults from its verb. The exception is a start, which

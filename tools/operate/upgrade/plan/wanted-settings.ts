@@ -17,6 +17,7 @@ import {
   isReplicationKey,
 } from '../../doctor/releases/upgraded-files.ts';
 import { hazardTexts, unsafeChangesOf } from './store-changes.ts';
+import { unprovenSetting } from './unproven-settings.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import { namesSingleReplicas } from '../../../lab/upgrade/format/selectors.ts';
 
@@ -107,7 +108,9 @@ function advisedSettings(
     // Turn on slaveReadEnable when fixed-role 4.x brokers enter controller mode, because a 4.x slave serves consumers
     // regardless of this key.
     ...(entersMode && start.roles === 'fixed' && from.release === 'old' && { slaveReadEnable: true }),
-  }).filter(([key, value]) => !isLeftToUser(value) && keys.has(key) && !Object.hasOwn(settings, key));
+  })
+    .filter(([key, value]) => !isLeftToUser(value) && key !== unprovenSetting.key)
+    .filter(([key]) => keys.has(key) && !Object.hasOwn(settings, key));
   const { replication = [], others = [] } = Object.groupBy(advised, ([key]) =>
     isReplicationKey(key) ? 'replication' : 'others',
   );

@@ -13,7 +13,6 @@ import { planScopeText } from '../plan/fit.ts';
 import { writeNewConf } from '../plan/new-conf/new-conf.ts';
 import { acceptanceNotes } from '../guarantees/acceptance.ts';
 import { hostLossNotes } from '../guarantees/host-losses.ts';
-import { slaveStoppedUnderLoadNotes } from '../runbook/warnings/busy-slaves.ts';
 
 /** What is known about an upgrade before anything runs. */
 export interface UpgradeAssessment extends RunbookSections, ReleaseAdvice {
@@ -45,7 +44,6 @@ export function assessUpgrade(
   const newConf = path.join(evidenceFolder, 'new-conf');
   const notes = [
     ...acceptanceNotes(sections.settlement),
-    ...slaveStoppedUnderLoadNotes(files),
     ...planScopeText(files),
     ...leftOut,
     ...generalRunbookNotes(plan, settings),

@@ -4,6 +4,7 @@ import type { Language } from '../../../base/text/language.ts';
 import { PerFileArguments } from '../../../model/deployment/read/assignments.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type LockedResultFolder, lockResultFolder } from '../../../lab/machine/held-folder.ts';
+import { withAcceptedIssues } from '../../../lab/upgrade/plan-file.ts';
 import { addConfigureSteps } from '../plan/wanted-settings.ts';
 import { ownServerNoticeOf } from './notes/own-server.ts';
 import type { RehearsalOptions } from './rehearsal.ts';
@@ -36,7 +37,7 @@ import { siteAccessOf } from '../site/access/site-access.ts';
 import { withNewImages } from '../platforms/images.ts';
 import { releaseQuestionsOf } from './notes/release-questions.ts';
 import { writeNewControllerFiles } from '../plan/new-controllers.ts';
-import { type AcceptanceEntry, readAcceptances } from '../../doctor/accepted.ts';
+import { type AcceptanceEntry, readAcceptances, upgradeFindingPrefix } from '../../doctor/accepted.ts';
 import { parseExcludedParts } from '../../../lab/traffic/workload/kinds.ts';
 import { describeFolderHosts } from '../../../model/deployment/read/folder-hosts.ts';
 
@@ -163,7 +164,8 @@ export async function resolveRequest(
   const upgrade = { servers, from, to };
   const { plan: written, why } = choosePlanFrom(options, upgrade);
   const chosen = Object.fromEntries((options.configure ?? []).map((text) => assigned('--configure', text)));
-  const plan = addConfigureSteps(written, upgrade, chosen);
+  const isAccepted = (issue: string) => acceptances.some(({ finding }) => finding === upgradeFindingPrefix + issue);
+  const plan = addConfigureSteps(withAcceptedIssues(written, isAccepted), upgrade, chosen);
   const ownServer = ownServerNoticeOf(from, to, argv);
   if (!options.dryRun && ownServer !== null) assertRunnableOnOwnServer(running, plan, ownServer.command);
   const overrides = Object.fromEntries((options.set ?? []).map((text) => assigned('--set', text)));

@@ -29,6 +29,8 @@ import { portCheckInstructions } from './warnings/open-ports.ts';
 import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
 import { type PlannedGuaranteeChange, plannedGuaranteeChanges } from '../guarantees/planned-changes.ts';
 import { earlySwitchDecisions } from './warnings/early-switches.ts';
+import { busySlaveDecisions } from './warnings/busy-slaves.ts';
+import { unprovenSettingDecisions } from '../plan/unproven-settings.ts';
 import { verificationSections } from './checks/verification.ts';
 import { guessedCommandFilterOf } from '../platforms/withhold-guesses.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
@@ -128,6 +130,8 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...named('spare-replicas', spareReplicaDecisions(files)),
     ...named('host-loss', hostLossDecisions(files)),
     ...once(touched.flatMap(({ platform }) => platform.questions)),
+    ...busySlaveDecisions(files),
+    ...unprovenSettingDecisions(files),
     ...named('early-switch', earlySwitchDecisions(files)),
     ...named('stores', storeQuestions(files)),
     ...named('old-release', oldReleaseDecisions(files)),

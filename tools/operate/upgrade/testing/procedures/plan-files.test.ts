@@ -21,11 +21,9 @@ for (const [plan, cluster, expected] of files)
     if (expected.length === 0) assert.doesNotMatch(notes, /Do not begin yet|This plan leaves/);
   });
 
-test('the stop of a busy slave gets a note, which claims to avoid downtime only if the plan has none', async () => {
+test('the stop of a busy slave is an open decision', async () => {
   const rolling = await review('embedded', { plan: planFile('good-embedded-rolling') });
-  assert.match(rolling.notes, /Step 13 is the first to stop a slave.* That avoids downtime/);
-  const withDowntime = await review('into controller mode', { plan: planFile('bad-slave-first') });
-  assert.match(withDowntime.notes, /Step 9 is the first to stop a slave.* To rule that out/);
+  assert.match(rolling.notes, /Step 13 is the first to stop a slave.*upgrade\/half-written-message-survives-crash/);
   const together = await reviewSteps('two groups', ['stop: replicas', 'upgrade: replicas', 'start: replicas']);
   assert.match(together.notes, /Step 1 is the first to stop a slave/);
 });
