@@ -36,7 +36,7 @@
 "Do not begin yet: {0}":
   "暂勿开始：{0}"
 "Do not go ahead: the rehearsal failed.":
-  "不要执行：演练失败。"
+  "请勿执行：演练失败。"
 "Resolve each warning about your files or the plan.":
   "解决每一条关于你的文件或方案的警告。"
 "Fix the errors that your files already have.":
@@ -51,12 +51,40 @@
   "例如：{0}"
 "Apply the workarounds for the known issues that this upgrade adds, or accept those risks.":
   "对本次升级引入的已知问题采取规避措施，或接受这些风险。"
-"Prevent the loss that the trial failover showed, or accept it.":
-  "避免主备切换试验中出现的消息丢失，或接受它。"
 "Rehearse all steps on Apache RocketMQ.":
   "在 Apache RocketMQ 上演练全部步骤。"
-"Go ahead, although the trial failover lost acknowledged messages. The notes list what you accepted.":
-  "可以执行，但主备切换试验丢失了已确认的消息。已接受的内容见注意事项。"
+"The plan is sound, as far as a dry run can tell. Before you go ahead:":
+  "就 --dry-run 所能检查的范围而言，方案没有问题。开始之前："
+"Do not go ahead: the steps passed, but a trial failover lost acknowledged messages.":
+  "请勿执行：各步骤均已通过，但主备切换试验丢失了已确认的消息。"
+"Do not go ahead: a check failed through a known issue that you have not accepted.":
+  "请勿执行：有检查因已知问题而失败，而你尚未接受该问题。"
+"Do not go ahead: with these files, the steps can do harm.":
+  "请勿执行：使用这些文件时，这些步骤可能造成损害。"
+"Go ahead: the procedure works. A failover can lose acknowledged messages, which you accepted.":
+  "可以执行：流程可行。主备切换可能丢失已确认的消息，你已接受这一点。"
+"This runbook has no maintenance window, and follow refuses it.":
+  "本操作手册没有维护窗口，follow 也会拒绝执行它。"
+"Correct the cause, which is above, and rehearse again.":
+  "请排除上面列出的原因，然后重新演练。"
+"follow refuses this runbook. {0}":
+  "follow 拒绝执行本操作手册。{0}"
+"A check has failed after step {0}.":
+  "第 {0} 步之后有一项检查失败。"
+"Correct the problem above, and run this command again:":
+  "请解决上面的问题，然后重新运行此命令："
+"follow cannot see whether these steps were done: {0}.":
+  "follow 无法看到这些步骤是否已完成：{0}。"
+"If you have done them, confirm that with this command. If not, run follow in a terminal.":
+  "如果已经完成，请用此命令确认。否则请在终端中运行 follow。"
+"The servers are rolled back, but follow could not see these entries: {0}.":
+  "各服务已回滚，但 follow 无法看到这些条目是否已完成：{0}。"
+"Check that you have done them.":
+  "请确认你已完成这些条目。"
+"Not seen: {0}.":
+  "未能看到：{0}。"
+"The earlier results are now in {0}.":
+  "之前的结果已移至 {0}。"
 "Not ready yet. Before you go ahead:":
   "尚不能执行。请先完成以下事项："
 "Recovery would erase the commit log from the first message that lacks the expected property.":
@@ -1157,8 +1185,6 @@
   "follow 无法观察剩余的操作。完成后，请{0}。"
 "follow cannot observe step {0}. When it is done, continue with step {1}.":
   "follow 无法观察第 {0} 步。完成后，请继续第 {1} 步。"
-"Assuming that step {0} was done. If not, do it now.":
-  "假定第 {0} 步已完成。如果没有，请现在执行。"
 "The cluster does not show whether {0} was run.":
   "从集群状态看不出{0}是否已执行。"
 "{0} If not, do it now.":
@@ -1263,8 +1289,6 @@
   "正在等待 {0} 响应或停止。不带 --live 的 follow --back 会列出回滚步骤，但不做检查。"
 "Left out, because the controllers have no leader: {0}.":
   "Controller 没有 Leader，因此已跳过：{0}。"
-"Assuming that this was done: {0}.":
-  "假定这一项已完成：{0}。"
 "Done: {0}.":
   "已完成：{0}。"
 "{0} has the brokerId {1}.":
@@ -1469,10 +1493,6 @@
   "请等 {0} 的进程退出后再继续：follow 只能看到它的端口。"
 "Do not start {0} until its previous process has exited.":
   "{0} 之前的进程退出之前，不要启动它。"
-"A rollback has begun, and is not known to be complete.":
-  "回滚已开始，尚不确定是否完成。"
-"The upgrade was rolled back.":
-  "升级已回滚。"
 "| Entry | Host | Servers | Commands in the runbook | Done at (UTC) |":
   "| 条目 | 主机 | 服务 | 操作手册中的命令 | 完成时间（UTC） |"
 "{0} stops, because it has no other replica":
@@ -1539,8 +1559,6 @@
   "假定 {0} 已停止：{1}。请确认它已退出。"
 "Not checked: {0} {1}. follow continues without it.":
   "未检查：{0} {1}。follow 将跳过它继续。"
-"All steps are done.":
-  "所有步骤均已完成。"
 "{0} of {1} steps are done.":
   "已完成 {0} 步，共 {1} 步。"
 "From {0} to {1}. {2}":
@@ -3244,7 +3262,7 @@
 "Run a command for":
   "执行命令："
 "Do not go ahead: the order of the steps can do harm.":
-  "不要执行：步骤的顺序可能造成损害。"
+  "请勿执行：步骤的顺序可能造成损害。"
 "Find out why writes to {0} stopped for {1} during {2}, which the runbook does not announce.":
   "查明 {0} 的写入为何在{2}期间中断了 {1}，操作手册没有预告这次中断。"
 "This dry run starts nothing.":
@@ -3643,8 +3661,6 @@
   "这套流程可行吗？{0}"
 "Do not go ahead: the steps passed, but the resulting cluster failed a trial failover.":
   "请勿执行：各步骤已通过，但升级后的集群未通过主备切换试验。"
-"Accept each known issue that failed a check, and prepare for any loss in the trial failover.":
-  "请接受每个导致检查失败的已知问题，并为主备切换试验中的丢失做好准备。"
 "Go ahead: the procedure works. The resulting cluster can lose acknowledged messages, which you accepted: {0}.":
   "可以执行：流程可行。升级后的集群可能丢失已确认的消息，你已接受这一风险：{0}。"
 "Go ahead: the procedure works. The decisions and risks that you accepted still apply; the notes list them.":

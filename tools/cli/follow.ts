@@ -4,7 +4,13 @@ import { createInterface } from 'node:readline';
 import { Option } from 'commander';
 import { type Language, inLanguage, languages, t } from '../base/text/language.ts';
 import { follow, followBack, type FollowOptions } from '../operate/upgrade/follow/follow.ts';
-import { rollbackResult } from '../operate/upgrade/follow/back/result.ts';
+import {
+  type FollowVerdict,
+  refusalVerdict,
+  rollbackVerdict,
+  upgradeVerdict,
+} from '../operate/upgrade/follow/verdict.ts';
+import { exitCodeOf } from '../base/verdict.ts';
 import {
   progressWithDoneSteps,
   readProgress,
@@ -25,7 +31,7 @@ import { localTimeText } from '../operate/watch/events.ts';
 import { parsePositiveInteger } from './options/arguments.ts';
 import { parseNamesrvAddresses } from './doctor/live.ts';
 import { runWithExitCode, createCommandParser } from './program.ts';
-import { type CommandResult, resultText } from '../base/text/result.ts';
+import { resultText } from '../base/text/result.ts';
 import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 
 interface Options {
@@ -54,7 +60,7 @@ const program = createCommandParser('follow')
   )
   .addHelpText(
     'after',
-    '\nPress Ctrl-C to stop, and run the same command to resume. Exit codes: 0 all steps are done, 1 steps remain, 3 it cannot start.',
+    '\nPress Ctrl-C to stop, and run the same command to resume. Exit codes: 0 all steps are done, 1 the runbook or the rollback is refused, or a check has failed, 2 steps remain or are not confirmed, 3 it cannot start.',
   );
 
 const print = (text: string) => console.log(wrapMessage(text, process.stdout.columns));
@@ -62,11 +68,16 @@ const print = (text: string) => console.log(wrapMessage(text, process.stdout.col
 program.action((runbookFolder: string, options: Options) =>
   runWithExitCode(async () => {
     const runbook = readRunbook(resolveUserPath(runbookFolder), runbookFolder);
-    return await inLanguage(options.language ?? runbook.language ?? 'en', () => guide(runbook, runbookFolder, options));
+    return await inLanguage(options.language ?? runbook.language ?? 'en', async () => {
+      const verdict = await guide(runbook, runbookFolder, options);
+      console.log(resultText(verdict, process.stdout));
+      return exitCodeOf(verdict);
+    });
   }),
 );
 
-async function guide(runbook: StepsFile, runbookFolder: string, { live, done, back }: Options): Promise<number> {
+async function guide(runbook: StepsFile, runbookFolder: string, { live, done, back }: Options): Promise<FollowVerdict> {
+  if (runbook.refusal !== undefined && !back) return refusalVerdict(runbook.refusal, runbook.warnings ?? []);
   const folder = resolveUserPath(runbookFolder);
   const total = runbook.steps.length;
   const kept = readProgress(folder, total);
@@ -75,8 +86,7 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
   if (back && live === undefined) {
     const result = rollbackInstructions(runbook, progress);
     const details = [result.details.map((text) => wrapMessage(text, process.stdout.columns)).join('\n')];
-    console.log(resultText({ ...result, details }, process.stdout));
-    return 0;
+    return { ...result, details };
   }
   if (live === undefined)
     throw new SetupError('--live is missing. Specify a NameServer, such as --live 127.0.0.1:9876.');
@@ -97,26 +107,20 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
     save: (now) => writeProgress(folder, now),
   };
   const again = switchlabCommand('follow', [runbookFolder, '--live', live].map(shellQuoted).join(' '));
-  const finish = (last: UpgradeProgress, result: Pick<CommandResult, 'verdict' | 'next'>) => {
-    writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, last));
+  const finish = (last: UpgradeProgress, result: FollowVerdict) => {
+    writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, last, result.verdict));
     const notTested = [t`whether your applications send and receive their messages`];
     const files = { [t`Record`]: path.join(runbookFolder, 'record.md') };
-    console.log(`\n${resultText({ ...result, notTested, files }, process.stdout)}`);
+    console.log();
+    return { ...result, notTested, files };
   };
   if (back) {
     const rollback = await followBack(options).finally(() => keyboard?.close());
-    finish(rollback.progress, rollbackResult(rollback, `${again} --back`));
-    return rollback.isOver ? 0 : 1;
+    return finish(rollback.progress, rollbackVerdict(rollback, `${again} --back`));
   }
   // If `--done` names the last step, there is nothing left to follow, so only write the final record.
-  const reached = await (done === total ? Promise.resolve(progress) : follow(options)).finally(() => keyboard?.close());
-  const isOver = reached.done === total;
-  finish(reached, {
-    verdict: isOver ? t`All ${total} steps are done.` : t`${reached.done} of ${total} steps are done.`,
-    next: isOver
-      ? [t`Check your applications, and keep the record.`]
-      : [t`Continue with this command, or add --back to roll back:`, again],
-  });
-  return isOver ? 0 : 1;
+  const following = progress.done === total && done === total ? { progress, failedStep: null } : follow(options);
+  const reached = await Promise.resolve(following).finally(() => keyboard?.close());
+  return finish(reached.progress, upgradeVerdict(reached, total, again));
 }
 await program.parseAsync();

@@ -133,7 +133,9 @@ test('a runbook names the loss through a busy slave only if it stops one', async
   const pageOf = async (files: string, options: Parameters<typeof dryRun>[1]) =>
     String((await dryRun([files], { from: '4.9.7', to: '5.3.3', ...options })).written.get('runbook.md'));
   const note = /Step \d+ is the first to stop a slave.* busy slave/;
-  assert.match(await pageOf(onlyGroup, { from: '5.3.3', plan: 'rolling-restart' }), note);
+  const openPlan = path.join(onlyGroup, '../plans/good-embedded-rolling.yaml');
+  assert.match(await pageOf(onlyGroup, { from: '5.3.3', to: '5.5.1', plan: openPlan }), note);
+  assert.doesNotMatch(await pageOf(onlyGroup, { from: '5.3.3', plan: 'rolling-restart' }), note);
   assert.doesNotMatch(await pageOf(pair, {}), note);
   assert.doesNotMatch(
     await pageOf(path.join(projectRoot, production), { from: '5.3.3', plan: 'rolling-restart' }),

@@ -17,7 +17,7 @@ async function npmRun(line: string, npmrc = ''): Promise<{ exitCode?: number; st
     SWITCHLAB_OUTPUT: folder.path,
     XDG_CACHE_HOME: folder.path,
   };
-  return await startProgram('npm', ['run', '-s', ...line.split(' ')], { env });
+  return await startProgram('npm', ['run', '-s', ...line.split(' ')], { env, expectsInconclusive: true });
 }
 
 /** Command lines that lack `--`, each with the correction that the error message suggests. */
@@ -42,8 +42,8 @@ for (const [line, right] of testVariants(refused))
   });
 
 test('options that npm shares with Switchlab, such as --dry-run, work without --', onlyInFullRun, async () => {
-  const steps = await npmRun('rehearse configs/samples/production-4.9 --dry-run');
-  assert.equal(steps.exitCode, 0, steps.stderr);
+  const steps = await npmRun('rehearse configs/samples/production-4.9 --dry-run -- --from reference:old');
+  assert.equal(steps.exitCode, 2, steps.stderr);
   assert.match(steps.stdout, /^This dry run starts nothing\.[^]*^\[1\/\d+\] stop \(namesrv-1\)$/m);
   const doctor = await npmRun('doctor configs/samples/production --json');
   assert.equal((JSON.parse(doctor.stdout) as { schema: number }).schema, 1);

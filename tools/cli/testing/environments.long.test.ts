@@ -8,7 +8,15 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
 const switchlab = [process.execPath, 'tools/cli/switchlab.ts'];
-const dryRun = ['rehearse', 'configs/samples/production-4.9', '--dry-run', '--goal', 'nameservers'];
+const dryRun = [
+  'rehearse',
+  'configs/samples/production-4.9',
+  '--dry-run',
+  '--goal',
+  'nameservers',
+  '--from',
+  'reference:old',
+];
 const asNobody = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'];
 
 function run([command, ...args]: readonly string[], env: NodeJS.ProcessEnv = {}) {

@@ -10,12 +10,13 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { fixtureReport } from '../../suite/report/fixture/run.ts';
 
 const sample = path.join(projectRoot, 'configs/samples/production-4.9');
-const dryRun = ['--dry-run', '--goal', 'controller-mode', '--controllers', 'mq1,mq2,mq3'];
+const dryRun = ['--dry-run', '--goal', 'controller-mode', '--controllers', 'mq1,mq2,mq3', '--from', 'reference:old'];
 
 function switchlab(folder: string, ...args: string[]) {
   const program = path.join(projectRoot, 'tools/cli/switchlab.ts');
   return startCommand([program, ...args, '--output', folder], {
     env: { INIT_CWD: folder },
+    expectsInconclusive: true,
   });
 }
 

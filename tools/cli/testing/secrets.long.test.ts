@@ -59,7 +59,7 @@ for (const [sample, plan, from] of [
     const { exitCode, all } = await run;
     ended.abort();
     await looks;
-    assert.equal(exitCode, 0, all);
+    assert.equal(exitCode, 2, all);
     assert.ok(
       [...commandLines].some((line) => line.includes('mqbroker')),
       'no broker was seen',

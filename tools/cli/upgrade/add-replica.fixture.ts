@@ -16,7 +16,7 @@ export async function rehearseThirdReplica(
   t: TestContext,
   more: readonly string[],
   wayBack: boolean,
-  { expectedExitCode = 0, settings = {} }: { expectedExitCode?: number; settings?: Settings } = {},
+  { expectedExitCode = 2, settings = {} }: { expectedExitCode?: number; settings?: Settings } = {},
 ) {
   await using folder = await temporaryFolder();
   const stores = { 'broker-0.conf': 'old-4.9.7', 'broker-1.conf': 'old-4.9.7' };

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { startCommand } from '../../base/command.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -13,7 +14,8 @@ test('follow can be practised on a local cluster as the manual says, in Chinese'
     SWITCHLAB_OUTPUT: path.join(folder.path, 'results'),
     XDG_STATE_HOME: folder.path,
   };
-  const run = (name: string, ...args: string[]) => startCommand([`tools/cli/${name}.ts`, ...args], { env });
+  const run = (name: string, ...args: string[]) =>
+    startCommand([`tools/cli/${name}.ts`, ...args], { env, expectsInconclusive: true });
   const succeed = async (name: string, ...args: string[]) => {
     const { exitCode, all, stdout } = await run(name, ...args);
     assert.equal(exitCode, 0, all);
@@ -23,11 +25,15 @@ test('follow can be practised on a local cluster as the manual says, in Chinese'
   running.defer(async () => void (await cluster('down')));
   const { namesrvAddr } = JSON.parse(await cluster('up', '--json')) as { namesrvAddr: string };
   await run('doctor', '--live', namesrvAddr, '--save', 'site');
-  await succeed('rehearse', 'site', '--goal', 'restart', '--dry-run', '--name', 'practice', '--language', 'zh-CN');
+  const accepted = '- { finding: upgrade/half-written-message-survives-crash, reason: practice }';
+  writeFileSync(path.join(folder.path, 'accept.yaml'), accepted);
+  const options = ['--goal', 'restart', '--accept', 'accept.yaml', '--dry-run', '--name', 'practice'];
+  const { exitCode, all } = await run('rehearse', 'site', ...options, '--language', 'zh-CN');
+  assert.equal(exitCode, 2, all);
 
   /** Runs each command once `follow` has printed `heading` one more time. */
-  const obey = async (options: readonly string[], heading: RegExp, commands: readonly string[]) => {
-    const follow = run('follow', 'results/practice', '--live', namesrvAddr, ...options);
+  const obey = async (more: readonly string[], heading: RegExp, commands: readonly string[]) => {
+    const follow = run('follow', 'results/practice', '--live', namesrvAddr, ...more);
     running.defer(() => void follow.kill('SIGTERM'));
     let printed = '';
     follow.stdout.on('data', (chunk: Buffer) => (printed += String(chunk)));

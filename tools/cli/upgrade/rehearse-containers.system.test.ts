@@ -18,6 +18,6 @@ for (const [what, files] of testVariants(Object.entries(clusters)))
       { more: ['--profile', 'compressed'] },
     );
     const { exitCode, all } = await run;
-    assert.equal(exitCode, 0, all);
+    assert.equal(exitCode, 2, all);
     assert.match(all, /\[(\d+)\/\1\] [^]*No acknowledged message was lost\./);
   });

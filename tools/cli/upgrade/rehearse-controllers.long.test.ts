@@ -16,7 +16,7 @@ async function assertWorks(t: TestContext, plan: string, added?: string): Promis
   if (added !== undefined) cpSync(added, path.join(folder.path, 'added'), { recursive: true });
   const more = ['--json', '--profile', 'compressed'];
   const { all, stdout, exitCode } = await rehearse(t, folder.path, { plan, stores: {} }, { more, wayBack: true }).run;
-  assert.equal(exitCode, 0, all);
+  assert.equal(exitCode, 2, all);
   type Json = RehearsalJson & { readonly procedure: string; readonly checks: readonly string[] };
   const { procedure, checks, failover } = JSON.parse(stdout) as Json;
   assert.equal(procedure, 'works', all);

@@ -33,7 +33,7 @@ async function rehearsed(t: TestContext, plan: string) {
 
 test('the trial failover loses nothing after a plan that keeps the group synchronous', async (t) => {
   const { exitCode, all, group, disconnected } = await rehearsed(t, intoControllerMode);
-  assert.equal(exitCode, 0, all);
+  assert.equal(exitCode, 2, all);
   assert.ok(group.sent > 0, all);
   assert.deepEqual([group.wasSynchronous, group.acknowledged, group.lost], [true, 0, 0]);
   assert.equal(disconnected.lost, 0, all);

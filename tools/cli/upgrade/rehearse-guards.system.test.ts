@@ -48,7 +48,7 @@ async function guarded(
     writeFileSync(file, readFileSync(file, 'utf8').replace('SYNC_MASTER', 'ASYNC_MASTER'));
   }
   const before = fileFingerprints(folder.path);
-  const { run } = rehearse(t, folder.path, cluster, { more, expectsInconclusive: exitCode === 2 });
+  const { run } = rehearse(t, folder.path, cluster, { more });
   const { exitCode: code, all, stdout } = await run;
   assert.equal(code, exitCode, all);
   for (const text of says) assert.match(all, text);
@@ -116,7 +116,7 @@ test(
     const cluster: UsersCluster = { plan: 'rolling-restart', files: elected, stores: {} };
     await writeCluster(folder.path, cluster);
     appendFileSync(path.join(folder.path, 'broker-a-1.conf'), 'messageDelayLevel = 1s 5min\n');
-    const options = { more: ['--from', 'reference:new'], expectsInconclusive: true };
+    const options = { more: ['--from', 'reference:new'] };
     const { run, name } = rehearse(t, folder.path, cluster, options);
     const { exitCode, all } = await run;
     assert.equal(exitCode, 2, all);
@@ -129,7 +129,7 @@ test(
 
 test("--dry-run --json prints the plan's steps", async (t) => {
   const says = [/^\[1\/13\] /m, /^Runbook: /m];
-  const stdout = await guarded(t, { plan: 'master-slave-aligned', more: ['--dry-run', '--json'], exitCode: 0, says });
+  const stdout = await guarded(t, { plan: 'master-slave-aligned', more: ['--dry-run', '--json'], exitCode: 2, says });
   const { plan, steps } = JSON.parse(stdout) as Verdict;
   assert.equal(plan, 'master-slave-aligned');
   assert.equal(steps.length, 13);

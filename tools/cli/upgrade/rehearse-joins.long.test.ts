@@ -67,7 +67,7 @@ async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
   const more = ['--from', from, '--profile', 'compressed', '--json'];
   const { run, results } = rehearse(t, folder.path, { plan, stores: {} }, { more, wayBack: true });
   const { exitCode, all, stdout } = await run;
-  assert.equal(exitCode, 0, all);
+  assert.equal(exitCode, 2, all);
   const { steps, wayBack } = JSON.parse(stdout) as RehearsalJson;
   assert.deepEqual(new Set(steps.map(({ outcome }) => outcome)), new Set(['held']));
   assert.equal(wayBack?.failure, isIrreversible ? undefined : null);

@@ -89,7 +89,7 @@ test('a list of verbs runs its mqadmin commands and no others, and is rolled bac
     'start: slaves',
     'mqadmin: addWritePerm -b {group}',
   ]);
-  assert.deepEqual([exitCode, warnings, wayBack?.failure, existsSync(marker)], [0, [], null, false], all);
+  assert.deepEqual([exitCode, warnings, wayBack?.failure, existsSync(marker)], [2, [], null, false], all);
   assert.ok(
     outages.some(({ steps, isRollback, isAnnounced }) => !isRollback && isAnnounced && steps.includes(3)),
     all,

@@ -55,7 +55,6 @@ interface RehearseOptions {
   readonly more?: readonly string[];
   /** Also runs the trial failover and the rollback, which doubles the duration. */
   readonly wayBack?: boolean;
-  readonly expectsInconclusive?: boolean;
 }
 
 /** Starts a rehearsal of the files in `folder`. Its `added` subfolder, if any, is passed to `--add`. */
@@ -63,17 +62,20 @@ export function rehearse(
   t: TestContext,
   folder: string,
   { plan, stores }: Pick<UsersCluster, 'plan' | 'stores'>,
-  { script = ['tools/cli/rehearse.ts'], more = [], wayBack = false, expectsInconclusive }: RehearseOptions = {},
+  { script = ['tools/cli/rehearse.ts'], more = [], wayBack = false }: RehearseOptions = {},
 ) {
   const name = `test-rehearse-${path.basename(folder)}`;
   const given = Object.keys(stores).map((file) => `${file}=${path.join(folder, 'stores', file, 'store')}`);
   const entries = readdirSync(folder);
   const paths = entries.filter((entry) => entry !== 'stores' && entry !== 'added');
-  const args = ['--plan', plan, ...paths, '--set', ...sizes.split(' '), '--name', name, '--verbose', ...more];
+  const args = ['--plan', plan, ...paths, '--set', ...sizes.split(' '), '--name', name, '--verbose'];
+  args.push('--to', 'reference:new', ...more);
   if (!wayBack) args.push('--no-failover', '--no-way-back');
   if (given.length > 0) args.push('--store', ...given);
   if (entries.includes('added')) args.push('--add', 'added');
-  const run = startCommand([...script, ...args], { env: { INIT_CWD: folder }, detached: true, expectsInconclusive });
+  // On Switchlab's own server, the best result is "Not ready yet", with exit code 2.
+  const options = { env: { INIT_CWD: folder }, detached: true, expectsInconclusive: true };
+  const run = startCommand([...script, ...args], options);
   const results = path.join(projectRoot, 'test-results', name);
   t.after(async () => {
     run.kill('SIGKILL');

@@ -45,7 +45,7 @@ export function isRepeatable({ command }: DocumentedExample): boolean {
 
 /**
  * Runs an example's command in the project's root, and returns its standard output. Throws `SetupError` if the command
- * prints nothing, or exits with a code other than 0 or 1.
+ * prints nothing, or exits without a verdict.
  */
 export async function runExampleCommand({ name, command }: DocumentedExample): Promise<string> {
   const script = existsSync(fileOf(name, 'sh')) ? [fileOf(name, 'sh')] : ['-c', command];
@@ -63,7 +63,7 @@ export async function runExampleCommand({ name, command }: DocumentedExample): P
     all: true,
     reject: false,
   });
-  if ((exitCode !== 0 && exitCode !== 1) || stdout === '')
+  if (![0, 1, 2].includes(exitCode!) || stdout === '')
     throw new SetupError(`${name} gave no result (exit code ${exitCode}):\n${all}`);
   return withoutOwnPaths(stdout).replace(/^\n+/, '').trimEnd();
 }

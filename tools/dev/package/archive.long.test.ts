@@ -18,7 +18,7 @@ switchlab=../unpacked/switchlab
 trap '$switchlab cluster down' EXIT
 $switchlab doctor samples/production --version 5.5.1
 echo 'Caused by: java.lang.RuntimeException: Lock failed,MQ already started' | $switchlab explain - || test $? = 1
-$switchlab rehearse samples/production-4.9 --plan nameservers-one-by-one --no-way-back --json > rehearsal.json
+$switchlab rehearse samples/production-4.9 --plan nameservers-one-by-one --from reference:old --no-way-back --json > rehearsal.json || test $? = 2
 $switchlab cluster up
 timeout --preserve-status -s INT 15 $switchlab watch 127.0.0.1:9876 --json > watch.ndjson
 $switchlab conformance features/compatibility/table.feature --json > report.json`;
@@ -61,7 +61,7 @@ test('the archive runs read-only, without Node on the PATH, without a network an
   const { exitCode, all } = await execa('unshare', [...isolated, ...command], { cwd: home, all: true, reject: false });
   assert.equal(exitCode, 0, all);
   const read = (file: string) => readFileSync(path.join(home, file), 'utf8');
-  assert.equal((JSON.parse(read('rehearsal.json')) as { exitCode: number }).exitCode, 0);
+  assert.equal((JSON.parse(read('rehearsal.json')) as { outcome: string }).outcome, 'undecided');
   assert.ok(read('watch.ndjson').includes('"broker-a"'));
   const { scenarios } = JSON.parse(read('report.json')) as RunReport;
   assert.deepEqual(new Set(scenarios.map(({ verdict }) => verdict)), new Set(['pass']));

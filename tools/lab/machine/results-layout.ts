@@ -27,7 +27,7 @@ const fixedNames = anyOf(
   /(?:cluster|recovery|violations)\.json|(?:timeline|log-ends)\.ndjson|(?:checks|history)\.ndjson\.gz|(?:acknowledged|attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
   /workload\/(?:attempts|deliveries|progress)\.jsonl/,
   /failures\.(?:feature|json|md)|failure-plan\.json|topology-[\w-]+\.yaml/,
-  /(?:runbook|window)\.(?:md|html)|(?:rollback|findings)\.md|(?:steps|verdict)\.json|error\.txt/,
+  /(?:runbook|window)\.(?:md|html)|(?:rollback|findings)\.md|(?:steps|verdict|checksums)\.json|error\.txt/,
   /(?:played|failovers|reruns)\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,
   /(?:violation-\d+|replay-\w+)\/(?:story\.txt|schedule\.json|scenario\.feature|attempts\.jsonl|timeline\.ndjson|history\.ndjson\.gz|clients\.log|[a-z-]+-\d\.(?:conf|log))/,
 );

@@ -158,7 +158,8 @@ export class SiteAudit {
     for (const { name } of running) {
       const tables = this.surviving.discardedTables(name).join(', ');
       if (tables !== '') audit.leavesOut(`the ${tables} of ${name}, because the plan discards them`);
-      if (this.surviving.hasNewLogFiles(name)) audit.leavesOut(`whether ${name} keeps its commit log files, because the plan replaces them`);
+      if (this.surviving.hasNewLogFiles(name))
+        audit.leavesOut(`whether ${name} keeps its commit log files, because the plan replaces them`);
     }
   }
 

@@ -7,7 +7,7 @@ import { startCommand } from '../../../base/command.fixture.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
-import { readPlan } from '../../../lab/upgrade/plan-file.ts';
+import { readPlan, withAcceptedIssues } from '../../../lab/upgrade/plan-file.ts';
 import { planForServers } from '../testing/planned.fixture.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import { type StepsFile, stepsFileName, buildStepsFile } from '../runbook/steps-file.ts';
@@ -31,7 +31,8 @@ async function running({ sample, plan, from }: Upgrade, scratch: string) {
   copySamples(`${sample}/{namesrv,controller,broker-a}-*.conf`, folder);
   const old = parseOneTarget(from);
   const next = parseOneTarget('reference:new');
-  const { script } = await planForServers(sampleServers(['.'], { base: folder }), plan, next, old);
+  const staysOpen = withAcceptedIssues(readPlan(plan), () => true);
+  const { script } = await planForServers(sampleServers(['.'], { base: folder }), staysOpen, next, old);
   const { setUp } = onDistributions(folder, { old: old.rocketmq!, new: next.rocketmq! });
   const machines = await createMachines({ folder, setUp, profile, scratch: path.join(scratch, 'lab') });
   const steps = buildStepsFile({ plan: readPlan(plan), from: old, to: next }, script, null);
@@ -111,7 +112,7 @@ test('follow detects a skipped installation step, and prints plain lines to a pi
 
   writeFileSync(path.join(temporary.path, stepsFileName), JSON.stringify(runbook));
   const args = ['tools/cli/follow.ts', temporary.path, '--live', machines.site.namesrvs[0]!.address];
-  const run = startCommand(args);
+  const run = startCommand(args, { expectsInconclusive: true });
   let seen = '';
   run.stdout.on('data', (text) => {
     // Only once: a second signal could arrive while the process exits, and would replace its exit code.
@@ -124,6 +125,9 @@ test('follow detects a skipped installation step, and prints plain lines to a pi
     stdout,
     /^\d\d:\d\d:\d\d Step 1 of \d+, Upgrade each NameServer:\n +On mq-ns-1\.example\.com, [^]*\nResult: 0 of \d+ steps are done\./m,
   );
-  assert.equal(exitCode, 1);
-  assert.match(readFileSync(path.join(temporary.path, 'record.md'), 'utf8'), /^\| Step \| Host /m);
+  assert.equal(exitCode, 2);
+  assert.match(
+    readFileSync(path.join(temporary.path, 'record.md'), 'utf8'),
+    /0 of \d+ steps are done\.[^]*^\| Step \| Host /m,
+  );
 });

@@ -77,5 +77,5 @@ test('only an empty line, y or yes confirms, and any other line repeats the prom
     assert.equal(prompts(), 1 + refused.length);
     keyboard.emit('line', confirmation);
   }
-  assert.equal((await over).done, 2);
+  assert.equal((await over).progress.done, 2);
 });

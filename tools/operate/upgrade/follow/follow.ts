@@ -13,7 +13,7 @@ import type { OperatorMessage } from './text/operator-message.ts';
 import { equalOrUnknown } from './observe/expected-state.ts';
 import type { UpgradeProgress } from './progress.ts';
 import { hasContainers, ServerNameMatcher } from './observe/server-names.ts';
-import type { RollbackFinalState } from './back/result.ts';
+import type { RollbackFinalState, UpgradeFinalState } from './verdict.ts';
 import { RollbackTracker } from './back/tracker.ts';
 
 export interface FollowOptions {
@@ -57,10 +57,10 @@ const answers: ReadonlyMap<string, boolean> = new Map([
  * Polls a cluster until its upgrade is done, and tells the operator what to do next. Throws `SetupError` if the runbook
  * is for another cluster.
  */
-export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
+export async function follow(options: FollowOptions): Promise<UpgradeFinalState> {
   const tracker = new UpgradeTracker(options.runbook, options.progress, options.quietMs);
   await guide(tracker, options);
-  return tracker.progress;
+  return tracker;
 }
 
 /**

@@ -6,7 +6,8 @@ import { ReadOnlyClient } from '../../../model/cluster/read-only-client.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import type { Machines } from '../testing/stand-ins/machines.fixture.ts';
 import { follow } from './follow.ts';
-import { initialProgress, type UpgradeProgress } from './progress.ts';
+import { initialProgress, progressWithDoneSteps, type UpgradeProgress } from './progress.ts';
+import type { OperatorMessage } from './text/operator-message.ts';
 
 export const deadlineMs = 30_000;
 
@@ -30,18 +31,26 @@ export function startFollow(machines: Machines, runbook: StepsFile, progress: Up
   const lines: string[] = [];
   const ending = new AbortController();
   const client = new ReadOnlyClient({ account: null, tls: null, answerMs: 1000, perSecond: 500 });
-  const over = follow({
+  const options = {
     client,
     namesrvAddrs: [machines.site.namesrvs[0]!.address],
     runbook,
-    progress,
     signal: ending.signal,
     announce: () => undefined,
-    say: (_, { text }) => lines.push(text),
+    say: (_: number, { text }: OperatorMessage) => lines.push(text),
     save: () => undefined,
     everyMs: 200,
     quietMs: 1000,
-  });
+  };
+  /** Runs `follow` again with `--done` whenever it asks for that. */
+  const followFrom = async (start: UpgradeProgress): Promise<UpgradeProgress> => {
+    const reached = (await follow({ ...options, progress: start })).progress;
+    const asked = reached.unconfirmed?.at(-1)?.number;
+    return asked === undefined || ending.signal.aborted
+      ? reached
+      : await followFrom(progressWithDoneSteps(reached, asked));
+  };
+  const over = followFrom(progress);
   const says = async (wanted: RegExp) =>
     await until(
       `it says ${wanted}`,

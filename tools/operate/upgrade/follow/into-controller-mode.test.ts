@@ -163,7 +163,10 @@ test('a live master that has registered from two stores gets the restore-file re
   for (const isAlive of [true, false]) {
     const { cluster, tracker } = masterStarted();
     const records = recordWithNewId(runbook.servers.find(({ name }) => name === 'broker-a-0')!.address, isAlive);
-    const lines = Array.from({ length: 30 }, () => tracker.update({ ...cluster.poll(), records }));
+    const lines = Array.from({ length: 30 }, () => {
+      if (tracker.progress.unconfirmed !== undefined) tracker.answer();
+      return tracker.update({ ...cluster.poll(), records });
+    });
     const text = lines.flatMap((otherLine) => otherLine.messages.map((line) => line.text)).join('\n');
     assert.equal(/broker id 2 now.* former id 1\..* procedure restore-file/.test(text), isAlive);
     assert.equal(text.includes("Check the broker's controllerAddr"), !isAlive);

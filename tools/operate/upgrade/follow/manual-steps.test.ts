@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { sampleServers } from '../testing/samples.fixture.ts';
+import { sampleControllers, sampleServers } from '../testing/samples.fixture.ts';
 import { changesAccounts, changesServerState, type StoredStep } from './observe/expected-state.ts';
-import { initialProgress } from './progress.ts';
+import { upgradeVerdict } from './verdict.ts';
+import { initialProgress, progressWithDoneSteps } from './progress.ts';
 import { simulateUpgrade, runbookFor, clusterWithControllers } from './simulated-upgrade.fixture.ts';
 import { storedRunbook } from './stored.fixture.ts';
 
@@ -84,4 +85,24 @@ test('manual steps that the cluster is already past are still shown and confirme
       const printed = times(3, poll);
       assert.ok(shows(printed, stop) && (isInteractive || manual.every((number) => shows(printed, number))), printed);
     }
+});
+
+test('without a terminal, a step that no poll shows is not done until --done confirms it', async () => {
+  const pair = [0, 1].map((id) => `production-4.9/broker-a-${id}.conf`);
+  const runbook = await runbookFor(sampleServers([...pair, ...sampleControllers]), 'master-slave-by-copy', '4.9.7');
+  const { cluster, tracker, typeUpTo } = simulateUpgrade(runbook, initialProgress, clusterWithControllers(runbook));
+  const backup = runbook.steps.find(({ verb }) => verb === 'keep')!.number;
+  const start = runbook.steps.find(({ verb }) => verb === 'start')!;
+  typeUpTo(backup - 1);
+  for (const step of runbook.steps.slice(backup - 1, start.number)) cluster.runStep(step);
+  const printed = times(3, () => tracker.update(cluster.poll()).messages.map(({ text }) => text));
+  assert.deepEqual([tracker.done, tracker.isLeftToOperator], [backup - 1, true], printed);
+  assert.ok(!shows(printed, start.number + 1), printed);
+
+  const { outcome, next } = upgradeVerdict(tracker, runbook.steps.length, 'follow');
+  const last = tracker.progress.unconfirmed!.at(-1)!.number;
+  assert.deepEqual([outcome, next[1]], ['undecided', `follow --done ${last}`]);
+  const resumed = simulateUpgrade(runbook, progressWithDoneSteps(tracker.progress, last), cluster);
+  const after = times(3, () => resumed.tracker.update(cluster.poll()).messages.map(({ text }) => text));
+  assert.ok(shows(after, start.number + 1), after);
 });

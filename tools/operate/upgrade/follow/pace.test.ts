@@ -104,7 +104,7 @@ test('a progress file from an older version is read, and the upgrade continues f
   assert.match(poll().join('\n'), /^Step 13 of 13/m);
   cluster.start('broker-a-s');
   poll();
-  assert.match(upgradeRecordMarkdown(runbook, tracker.progress), /All steps are done/);
+  assert.equal(tracker.done, runbook.steps.length);
 });
 
 test('the duration of a step is measured from when the step was shown', () => {
@@ -117,7 +117,7 @@ test('the duration of a step is measured from when the step was shown', () => {
   assert.ok(tookMs >= 20_000);
   assert.match(printed, new RegExp(`^Step 6 is done, ${tookMs / 1000}\\.0 s after it was shown`));
   assert.match(
-    upgradeRecordMarkdown(runbook, tracker.progress),
+    upgradeRecordMarkdown(runbook, tracker.progress, ''),
     new RegExp(`^\\| 6 .* ${tookMs / 1000}\\.0 s \\|`, 'm'),
   );
 });
@@ -166,7 +166,7 @@ test('in interactive mode, unobservable steps are offered and confirmed one at a
   assert.equal(tracker.answer(), false);
 });
 
-test('in non-interactive mode, unobservable steps are offered together and need no confirmation', () => {
+test('in non-interactive mode, unobservable steps are offered together', () => {
   const { polls, run, tracker } = after(stopSlave);
   run(stopMaster);
   assert.match(polls(1), /^follow cannot observe step 8\. When it is done, continue with step 9\.\nStep 9 of/m);

@@ -57,6 +57,8 @@ const rollback = z.strictObject({
   ),
   /** How many of the rollback moves that are derived from `entries` are done. */
   done: z.number().int().min(0),
+  /** The titles of the moves that `follow` has gone past, although it could neither see nor ask about them. */
+  unseen: z.array(z.string()).optional(),
   /** The state of each broker just before it was stopped to roll back `step`. */
   brokers: z.array(
     z.strictObject({
@@ -94,6 +96,8 @@ const progressFile = z.strictObject({
     }),
   ),
   baseline: baseline.optional(),
+  /** The steps that `follow` could neither see nor ask about when it stopped. `--done` with the last confirms them. */
+  unconfirmed: z.array(z.strictObject({ number: z.number().int(), servers: z.array(z.string()) })).optional(),
   /** The progress of the rollback; present only while `follow` guides one. */
   rollback: rollback.optional(),
   /** The steps that were complete when a rollback or `--done` reset the position. Not all of them have `times`. */
@@ -120,11 +124,20 @@ export const initialProgress: UpgradeProgress = { version: 1, done: 0, times: []
 
 /**
  * Returns the progress as the option `--done` sets it: the steps up to `done` are complete, and nothing is known about
- * later ones.
+ * later ones. If `follow` has asked for this number, only the steps that it asked about change, and no check is skipped.
  */
 export function progressWithDoneSteps(progress: UpgradeProgress, done: number): UpgradeProgress {
+  const { unconfirmed = [], position: stored } = progress;
+  if (stored !== undefined && unconfirmed.at(-1)?.number === done && progress.rollback === undefined) {
+    const confirm = (step: StoredPosition['steps'][number]) => {
+      const servers = unconfirmed.find(({ number }) => number === step.number)?.servers ?? [];
+      return { ...step, ran: [...step.ran, ...servers], missed: step.missed.filter((name) => !servers.includes(name)) };
+    };
+    return { ...progress, unconfirmed: undefined, position: { ...stored, steps: stored.steps.map(confirm) } };
+  }
   const formerSteps = [...new Set([...(progress.formerSteps ?? []), ...completeSteps(progress)])];
-  return { ...progress, done, formerSteps, executed: undefined, position: undefined, rollback: undefined };
+  const forgotten = { executed: undefined, position: undefined, rollback: undefined, unconfirmed: undefined };
+  return { ...progress, ...forgotten, done, formerSteps };
 }
 
 export function completeSteps({ done, position: stored }: UpgradeProgress): Set<number> {

@@ -7,14 +7,15 @@ import { completeSteps, type UpgradeProgress } from './progress.ts';
 /**
  * Formats the history of an upgrade as Markdown: every step that was completed, even if it was undone later, and every
  * rollback.
+ * @param verdict the result that `follow` prints
  */
-export function upgradeRecordMarkdown(runbook: StepsFile, progress: UpgradeProgress): string {
-  const { title, from, to, steps, warnings = [] } = runbook;
+export function upgradeRecordMarkdown(runbook: StepsFile, progress: UpgradeProgress, verdict: string): string {
+  const { title, from, to, warnings = [] } = runbook;
   const { events } = progress;
   return [
     `# ${title}`,
     '',
-    t`From ${from ?? t`the old release`} to ${to ?? t`the new one`}. ${stateText(steps.length, progress)}`,
+    t`From ${from ?? t`the old release`} to ${to ?? t`the new one`}. ${verdict}`,
     '',
     ...warnings.flatMap((warning) => [t`The runbook warned: ${warning}`, '']),
     t`| Step | Host | What | Commands in the runbook | At (UTC) | Took | In the rehearsal |`,
@@ -29,13 +30,6 @@ export function upgradeRecordMarkdown(runbook: StepsFile, progress: UpgradeProgr
       : events.map(({ atMs, text }) => `- ${timeOf(atMs)} ${text.replaceAll(/\n\s*/g, ' ')}`)),
     '',
   ].join('\n');
-}
-
-function stateText(total: number, progress: UpgradeProgress): string {
-  const { size } = completeSteps(progress);
-  if (progress.rollback !== undefined) return t`A rollback has begun, and is not known to be complete.`;
-  if (size === 0 && progress.undone !== undefined) return t`The upgrade was rolled back.`;
-  return size === total ? t`All steps are done.` : t`${size} of ${total} steps are done.`;
 }
 
 /** One row for each time that a step was completed. */

@@ -46,7 +46,7 @@ test('a pipe in a command does not split its row of the record', () => {
   const { runbook } = orders;
   const [first] = runbook.steps;
   const steps = [{ ...first!, hand: [{ ...first!.hand[0]!, commands: ['ss | cut'] }] }];
-  assert.match(upgradeRecordMarkdown({ ...runbook, steps }, { ...initialProgress, done: 1 }), /`ss \\\| cut`/);
+  assert.match(upgradeRecordMarkdown({ ...runbook, steps }, { ...initialProgress, done: 1 }, ''), /`ss \\\| cut`/);
 });
 
 test('brokers that stopped with different logs are started on the old release, and then stopped again in order', () => {

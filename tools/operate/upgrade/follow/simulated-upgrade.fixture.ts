@@ -27,7 +27,14 @@ export function simulateUpgrade(
   cluster: SimulatedCluster = new SimulatedCluster(runbook),
 ) {
   const tracker = new UpgradeTracker(runbook, progress);
-  const poll = () => tracker.update(cluster.poll()).messages.map(({ text }) => text);
+  /** Polls once. The operator confirms the steps that the cluster has gone past unseen. */
+  const poll = () => {
+    const now = cluster.poll();
+    const messages = [...tracker.update(now).messages];
+    while (tracker.progress.unconfirmed !== undefined && tracker.answer())
+      messages.push(...tracker.update(now).messages);
+    return messages.map(({ text }) => text);
+  };
   /** Runs all steps up to and including step `number`. */
   const typeUpTo = (number: number) => {
     poll();

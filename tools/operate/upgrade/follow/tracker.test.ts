@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
+import path from 'node:path';
 import { before, test } from 'node:test';
+import { readPlan, withAcceptedIssues } from '../../../lab/upgrade/plan-file.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import { type StepsFile, stepsFileSchema } from '../runbook/steps-file.ts';
 import { initialProgress } from './progress.ts';
+import { readRunbook } from './read-runbook.ts';
 import { upgradeRecordMarkdown } from './record.ts';
 import { simulateUpgrade, stepNumberOf, runbookFor, clusterWithControllers } from './simulated-upgrade.fixture.ts';
 import { siteFor } from './simulation/sites.fixture.ts';
@@ -30,7 +33,7 @@ test('an upgrade that goes as planned has no deviations, and every step is recor
     runbook.steps.map(({ number }) => number),
   );
   assert.match(
-    upgradeRecordMarkdown(runbook, tracker.progress),
+    upgradeRecordMarkdown(runbook, tracker.progress, 'All steps are done.'),
     /All steps are done\.[^]*\| stop broker-a-1 \| `sh bin\/mqshutdown broker; .*` \|/,
   );
 });
@@ -116,7 +119,8 @@ test('the operator is told not to stop a master while no replica could take over
 });
 
 test('the restart of the master of the only group is announced as a pause', async () => {
-  const { runbook: ofOneGroup } = await siteFor('rolling-restart', { groups: 1, replicas: 2 });
+  const staysOpen = withAcceptedIssues(readPlan('rolling-restart'), () => true);
+  const { runbook: ofOneGroup } = await siteFor(staysOpen, { groups: 1, replicas: 2 });
   const { cluster, poll, typeUpTo } = simulateUpgrade(ofOneGroup, initialProgress, clusterWithControllers(ofOneGroup));
   typeUpTo(stepNumberOf(ofOneGroup, 'stop', 'broker-a-0') - 1);
   cluster.behind.add('broker-a-1');
@@ -194,4 +198,12 @@ test('a broker that accepts writes again after its restart, as a pod does, is no
   cluster.behind.clear();
   assert.match([...poll(), ...poll()].join('\n'), new RegExp(`^Step ${start + 1} of `, 'm'));
   assert.deepEqual(tracker.progress.events, []);
+});
+
+test('a runbook of 0.10.0 is followed to its end', () => {
+  const stored = readRunbook(path.join(import.meta.dirname, 'stored/27dba9fc/fixed-roles'), 'stored');
+  const { tracker, poll, typeUpTo } = simulateUpgrade(stored);
+  typeUpTo(stored.steps.length);
+  poll();
+  assert.deepEqual([stored.refusal, tracker.isOver], [undefined, true]);
 });

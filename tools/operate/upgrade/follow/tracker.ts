@@ -71,6 +71,7 @@ export class UpgradeTracker {
   /** The controllers' records in the latest poll, including those of groups that have left controller mode. */
   #allRecords: Snapshot['records'] = null;
   #actions: readonly OperatorAction[] = [];
+  #unconfirmed: NonNullable<UpgradeProgress['unconfirmed']> = [];
   #isAnswered = false;
   /**
    * The condition checks in progress, keyed by step and phase. An entry is kept only as long as every poll checks its
@@ -105,6 +106,7 @@ export class UpgradeTracker {
       times: this.#times.all,
       baseline: this.#baseline,
       events: this.#events,
+      ...(this.#unconfirmed.length > 0 && { unconfirmed: this.#unconfirmed }),
       ...this.#history,
     };
   }
@@ -113,9 +115,18 @@ export class UpgradeTracker {
     return this.#actions.at(-1)?.kind === 'finish' && this.done === this.#position.outline.runbook.steps.length;
   }
 
-  /** Whether only manual steps remain, all have been shown, and there is no terminal on which to confirm them. */
+  /**
+   * Whether manual steps must be confirmed, and there is no terminal for that: the cluster is past them, or no other
+   * steps remain.
+   */
   get isLeftToOperator(): boolean {
-    return !this.isOver && this.#actions.at(-1)?.kind === 'finish';
+    return this.#unconfirmed.length > 0 || (!this.isOver && this.#actions.at(-1)?.kind === 'finish');
+  }
+
+  /** The step whose restarted servers failed a check in the latest poll, such as that of their commit log. */
+  get failedStep(): number | null {
+    const failed = this.#actions.find((action) => action.kind === 'wait' && action.problems.length > 0);
+    return failed?.kind === 'wait' ? failed.step.number : null;
   }
 
   /** The prompt that is waiting for an answer; null if there is none. */
@@ -162,12 +173,12 @@ export class UpgradeTracker {
     if (!isUntouched) position.isPrepared = true;
     const before = this.#actions;
     const settled = [] as OperatorMessage[];
-    const unasked = [] as OperatorAction[];
-    const first = this.#decide(position, now, (passed) => {
-      if (passed.kind === 'complete') settled.push(...this.#completed(passed, now));
-      else unasked.push(passed);
-    });
-    const actions = this.isInteractive ? [first] : [...unasked, ...this.#withFollowing(first, now)];
+    const first = this.#decide(position, now, (passed) => settled.push(...this.#completed(passed, now)));
+    const actions = this.isInteractive ? [first] : this.#withFollowing(first, now);
+    const isStuck = !this.isInteractive && isPassedUnseen(position, first);
+    this.#unconfirmed = (isStuck ? actions : []).flatMap((action) =>
+      action.kind === 'ask' ? { number: action.step.number, servers: [...action.servers] } : [],
+    );
     lines.push(...this.#narrator.changes(changes, before, first, now), ...settled);
     lines.push(...this.#narrator.actions(actions, this.isInteractive, now));
     this.#times.update(position, actions, now.atMs);
@@ -184,13 +195,9 @@ export class UpgradeTracker {
 
   /**
    * Returns the next action, after marking as complete the steps that need no action.
-   * @param onPassed is called for each completed step, and for each manual step that counts as done without an answer
+   * @param onPassed is called for each completed step
    */
-  #decide(
-    position: UpgradePosition,
-    now: Snapshot,
-    onPassed?: (passed: StepCompletion | (OperatorAction & { kind: 'ask' })) => void,
-  ): OperatorAction {
+  #decide(position: UpgradePosition, now: Snapshot, onPassed?: (passed: StepCompletion) => void): OperatorAction {
     const { preparation = [] } = position.outline.runbook;
     if (!position.isPrepared && preparation.length > 0) return { kind: 'prepare' };
     const situation = this.#situation(position, now);
@@ -202,28 +209,28 @@ export class UpgradeTracker {
         onPassed?.(decision);
         continue;
       }
-      if (decision.kind !== 'ask' || this.isInteractive) return this.#timed(decision, now);
-      // Without a terminal, the question cannot be answered. A restart is then assumed not to have been run, so it is
-      // repeated; any other step counts as done once a later step is seen to be in effect.
-      const isManual = isManualStep(decision.step);
-      if (isManual && !hasOperatorMovedPast(position, decision.step)) return decision;
-      applyAnswer(position, decision, !isStopStep(decision.step));
-      if (isManual) onPassed?.(decision);
+      if (decision.kind !== 'ask' || this.isInteractive || !isStopStep(decision.step))
+        return this.#timed(decision, now);
+      // Without a terminal, the question cannot be answered, so the restart counts as not run, and is repeated.
+      applyAnswer(position, decision, false);
     }
   }
 
   /**
    * Returns the actions to print when there is no terminal: the manual steps are offered together, up to the first
-   * action whose effect is visible in a snapshot.
+   * action whose effect is visible in a snapshot. Nothing is offered after steps that the cluster is already past,
+   * because the operator must confirm those first.
    */
   #withFollowing(first: OperatorAction, now: Snapshot): OperatorAction[] {
     if (!needsOperatorConfirmation(first)) return [first];
     const actions = [first];
     const assumed = this.#position.copy();
+    const isStuck = isPassedUnseen(assumed, first);
     while (needsOperatorConfirmation(actions.at(-1)!)) {
       const last = actions.at(-1)!;
       applyAnswer(assumed, last, true);
       const next = this.#decide(assumed, now);
+      if (isStuck && !isPassedUnseen(assumed, next)) break;
       if (last.kind !== 'undo' && last.kind !== 'prepare' && 'cause' in next) break;
       actions.push(next);
     }
@@ -312,6 +319,11 @@ export class UpgradeTracker {
       ...this.#actions.flatMap((action) => (action.kind === 'stop' ? action.servers : [])),
     ]);
   }
+}
+
+/** Whether an action asks about a step that the cluster has gone past, and that no poll can show. */
+function isPassedUnseen(position: UpgradePosition, action: OperatorAction): boolean {
+  return action.kind === 'ask' && (!isManualStep(action.step) || hasOperatorMovedPast(position, action.step));
 }
 
 function applyAnswer(position: UpgradePosition, action: OperatorAction, isDone: boolean): void {

@@ -36,6 +36,6 @@ test('--accept shows in the conclusion, and says which entries are not for a reh
   const settlement = applyAcceptances([{ name: 'copies', text: 'One copy.' }], entries);
   const facts = { dangers: [], risks: [], fixFirst: [], decisions: [], ownServer: null, settlement };
   assert.match(decideWhetherToGoAhead(facts, 'passed').text, /^Go ahead.* you accepted/);
-  assert.match(decideWhetherToGoAhead(facts, 'lossy').text, /^Go ahead.* lost acknowledged messages/);
+  assert.match(decideWhetherToGoAhead(facts, 'passed').text, /can lose acknowledged messages/);
   assert.match(acceptanceNotes(settlement).join('\n'), /upgrade\/trial-loss \(logs\)[^]*only the doctor .*D47\/heap/);
 });

@@ -109,8 +109,9 @@ test("a user's plan may not change the layout of a store, or drop pending messag
   await using folder = await temporaryFolder();
   const printedWith = async (step: string, instead = 'start') => {
     const text = readFileSync(path.join(projectRoot, 'matrix/plans/elected-roles.yaml'), 'utf8');
+    const staysOpen = text.replaceAll(/^.*prevents:.*\n/gm, '');
     writeFiles(folder.path, {
-      'own.yaml': text.replaceAll('keep synchronous', step).replace(/- start$/m, `- ${instead}`),
+      'own.yaml': staysOpen.replaceAll('keep synchronous', step).replace(/- start$/m, `- ${instead}`),
     });
     return (await dryRunOf(group(3), { ...upgrade, plan: path.join(folder.path, 'own.yaml') })).printed;
   };

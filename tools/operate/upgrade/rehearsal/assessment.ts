@@ -24,7 +24,7 @@ export interface UpgradeAssessment extends RunbookSections, ReleaseAdvice {
 /** Assesses the upgrade, and writes the final versions of the user's files to `new-conf`. */
 export function assessUpgrade(
   { files, tlsNotes }: Pick<Rehearsal, 'files' | 'tlsNotes'>,
-  { settings, leftOut, proxies, releaseQuestions, acceptances }: Omit<ResolvedRequest, 'introduction'>,
+  { settings, leftOut, proxies, releaseQuestions, acceptances }: Omit<ResolvedRequest, 'introduction' | 'earlierRun'>,
   argv: readonly string[],
 ): UpgradeAssessment {
   const { plan, access, evidenceFolder, shown } = settings;

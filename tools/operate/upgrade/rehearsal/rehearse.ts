@@ -40,6 +40,8 @@ import {
 } from './result/verdict.ts';
 import { resultText } from '../../../base/text/result.ts';
 import { actionText } from '../../../lab/upgrade/verbs/verbs.ts';
+import type { GoAheadConclusion } from './result/conclusion.ts';
+import { exitCodeOf } from '../../../base/verdict.ts';
 import { exposureLines } from './result/answers.ts';
 
 export interface RehearsalDialogue {
@@ -55,7 +57,7 @@ export interface RehearsalDialogue {
 }
 
 export interface RehearseOutcome {
-  readonly exitCode: number;
+  readonly verdict: GoAheadConclusion;
   /** The JSON text that `--json` prints. */
   readonly json: string;
 }
@@ -97,6 +99,7 @@ async function runRehearsal(
   say(
     `${options.dryRun ? t`This dry run starts nothing.` : t`The rehearsal runs on a local copy.`} ${t`Your hosts are not contacted.`}\n`,
   );
+  if (resolved.earlierRun !== null) say(`${t`The earlier results are now in ${shown(resolved.earlierRun)}.`}\n`);
   detail(...introduction);
   // Download the releases first, because the command line of a process is known only once its release is downloaded.
   if (!options.dryRun) await untilInterrupted(prepareTargets([from, to]));
@@ -148,8 +151,8 @@ async function runRehearsal(
     if (advice !== null) say(`${verbose ? advice : assessment.hazards}\n`);
     for (const line of obstacleLines(assessment)) say(line);
   };
-  /** Writes the runbook, prints the result, and returns the fields of the JSON output that conclude it. */
-  const finish = (result: RehearsalResult | null, { lines, summary, trials }: Omit<RehearsalVerdict, 'exitCode'>) => {
+  /** Writes the runbook, prints the result, and returns the verdict with its fields for the JSON output. */
+  const finish = (result: RehearsalResult | null, { lines, summary, trials }: RehearsalVerdict) => {
     // Use the script that actually ran: the controllers may have elected different masters than the dry run assumed.
     const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
     const final =
@@ -170,17 +173,17 @@ async function runRehearsal(
     };
     const masters = result?.masters ?? rehearsal.expectedMasters;
     const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
-    writeStepsFile(evidenceFolder, settings, files.script, result, { ...final, outages: runbook.outages });
-    const { kind } = runbook.conclusion;
+    const { conclusion: verdict, outages, procedure, exposure } = runbook;
+    writeStepsFile(evidenceFolder, settings, files.script, result, { ...final, outages, conclusion: verdict });
     const seen = result === null || rehearsed === null ? [] : risksShownByRehearsal(result, rehearsed.outcome);
-    const isAcceptable = kind === 'after changes' || (rehearsed?.outcome === 'weakened' && seen.length > 0);
+    const isAcceptable = verdict.kind === 'after changes' || (rehearsed?.outcome !== 'failed' && seen.length > 0);
     const offer = rehearsed !== null && isAcceptable ? suggestAcceptEntries(final.settlement, seen) : [];
     const evidence = [...summary, ...planScopeText(files)];
     writeRunbooks(runbook, evidenceFolder);
     const parts = result && summarizeRehearsedParts(settings, result);
     const place = { folder: shown(evidenceFolder), argv: request.argv };
     say(resultText(rehearsalCommandResult({ runbook, script: files.script, evidence, offer, parts, ...place })));
-    return { conclusion: kind, procedure: runbook.procedure, exposure: runbook.exposure };
+    return { verdict, fields: { outcome: verdict.outcome, conclusion: verdict.kind, procedure, exposure } };
   };
 
   if (options.dryRun) {
@@ -191,15 +194,15 @@ async function runRehearsal(
     );
     say(`${verbose ? stepsText(script) : script.map((step) => stepLine(step, script.length)).join('\n')}\n`);
     sayFindings();
-    const conclusion = finish(null, { lines: [], summary: [], trials: [] });
+    const { verdict, fields } = finish(null, { lines: [], summary: [], trials: [] });
     const steps = script.map((step) => stepFields(step, { hand: step.hand.map(instructionText) }));
 
     return {
-      exitCode: 0,
+      verdict,
       json: jsonOf({
         plan: plan.name,
         ...names,
-        ...conclusion,
+        ...fields,
         scope: [dryRunScope()],
         advice,
         notes,
@@ -213,16 +216,16 @@ async function runRehearsal(
   const copying = settings.stores.size === 0 ? '' : ', plus the time to copy and read your stores';
   say(`The rehearsal takes ${estimateText(progress.secondsLeft())}${copying}.`);
   const result = await untilInterrupted(rehearsal.run());
-  const { lines, summary, trials, exitCode } = rehearsalVerdictOf(result, accepted);
+  const { lines, summary, trials } = rehearsalVerdictOf(result, accepted);
   const scope = rehearsalScopeOf(settings, result);
   say('');
   detail(scope[0], ...lines.slice(1).filter((line) => ![...summary, ...trials].includes(line)));
-  const conclusion = finish(result, { lines, summary, trials });
+  const { verdict, fields } = finish(result, { lines, summary, trials });
   const json = jsonOf({
     plan: plan.name,
     ...names,
-    exitCode,
-    ...conclusion,
+    exitCode: exitCodeOf(verdict),
+    ...fields,
     scope,
     advice,
     notes,
@@ -235,7 +238,7 @@ async function runRehearsal(
     ...resultFields(result),
   });
   writeFileSync(path.join(evidenceFolder, 'verdict.json'), `${json}\n`);
-  return { exitCode, json };
+  return { verdict, json };
 }
 
 function reportEvent(

@@ -19,7 +19,9 @@ import {
   runningRelease,
 } from '../site/running-release.ts';
 import { assertSettingsSupported } from '../plan/unsupported-settings.ts';
-import { choosePlan } from '../plan/choose-plan.ts';
+import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
+import { preserveEarlierRun, recordChecksums } from './earlier-run.ts';
+import { choosePlan, type ChosenPlan } from '../plan/choose-plan.ts';
 import { resolveUserPath, samplePath, userWorkingFolder } from '../../../base/paths/user-folder.ts';
 import { isToolsFile } from '../site/access/tools-file.ts';
 import { isWithinFolder } from '../../../base/paths/real-path.ts';
@@ -45,7 +47,7 @@ export interface RehearseArguments {
   readonly goal?: string;
   readonly plan?: string;
   readonly from?: string;
-  readonly to: string;
+  readonly to?: string;
   readonly namesrv?: string[];
   readonly controller?: string[];
   readonly broker?: string[];
@@ -94,6 +96,8 @@ export interface ResolvedRequest {
   readonly proxies: readonly ConfFile[];
   readonly releaseQuestions: readonly string[];
   readonly acceptances: readonly AcceptanceEntry[];
+  /** The folder to which the results of an earlier run with the same name were moved, or null. */
+  readonly earlierRun: string | null;
 }
 
 /**
@@ -114,7 +118,10 @@ export async function resolveRequest(
   const paths = given.filter((name) => !isToolsFile(name));
   const namesrvs = parseNamesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
   const byRole = { namesrv: namesrvs.files, controller: options.controller, broker: options.broker };
-  const sample = switchlabCommand('rehearse', `${samplePath('production-4.9')} --goal nameservers`);
+  const sample = switchlabCommand(
+    'rehearse',
+    `${samplePath('production-4.9')} --from reference:old --goal nameservers`,
+  );
   const newControllers = path.join(evidenceFolder, 'new-controllers');
   const readWith = (more: readonly string[], versions: readonly string[] = []) =>
     readFiles({
@@ -131,15 +138,31 @@ export async function resolveRequest(
   const resolve = options.dryRun ? resolveNamedTargets : resolveTargets;
   const targetOf = async (name: string) => parseOneTarget(await resolve(name));
   const forThisRun = (target: Target) => (options.dryRun ? nonLaunchingTarget(target) : target);
-  const to = forThisRun(await targetOf(options.to));
   const inputs = namedInputs(given, options);
   const added = [...(options.add ?? [])];
+  const running =
+    options.from === undefined
+      ? runningRelease(readWith(added).deployment.brokers)
+      : { target: await targetOf(options.from), origin: null };
+  const isAssumed = options.from === undefined && running.origin === null;
+  const from = isAssumed ? asAssumedRelease(forThisRun(running.target)) : forThisRun(running.target);
+  const namedTo = options.to ?? (options.from?.startsWith('reference') ? 'reference:new' : undefined);
+  if (namedTo === undefined && isAssumed)
+    throw new SetupError(
+      "Your files name no release. Specify --from and --to, such as --from 4.9.7 --to 5.5.1. For Switchlab's own server, use --from reference:old or --from reference:new.",
+    );
+  const to = namedTo === undefined ? from : forThisRun(await targetOf(namedTo));
+  let earlierRun: string | null = null;
+  const lockResults = async (read: readonly string[]) => {
+    const locked = held.use(await lockResultFolder(evidenceFolder, read));
+    earlierRun = preserveEarlierRun(evidenceFolder);
+    held.defer(() => recordChecksums(evidenceFolder));
+    return locked;
+  };
   let results: LockedResultFolder | undefined;
   if (options.controllers !== undefined) {
     const { brokers, files } = readWith([]).deployment;
-    results = held.use(
-      await lockResultFolder(evidenceFolder, [...inputs, ...files.map((file) => resolveUserPath(file.path))]),
-    );
+    results = await lockResults([...inputs, ...files.map((file) => resolveUserPath(file.path))]);
     removeOwned(newControllers, { results: evidenceFolder });
     writeNewControllerFiles(options.controllers, newControllers, brokers, to);
     added.push(path.relative(base, newControllers));
@@ -148,12 +171,6 @@ export async function resolveRequest(
     files: filesOf(added, base),
     replaces: new Map((options.replaces ?? []).map((text) => assigned('--replaces', text))),
   };
-  const running =
-    options.from === undefined
-      ? runningRelease(readWith(added).deployment.brokers)
-      : { target: await targetOf(options.from), origin: null };
-  const isAssumed = options.from === undefined && running.origin === null;
-  const from = isAssumed ? asAssumedRelease(forThisRun(running.target)) : forThisRun(running.target);
   const read = readWith(added, from.rocketmq === null ? [] : [`broker=${from.rocketmq}`]);
   const { deployment } = read;
   throwIfAnyUnparsable(deployment.files.map(({ facts }) => facts));
@@ -162,7 +179,7 @@ export async function resolveRequest(
     new Map((options.image ?? []).map((text) => assigned('--image', text))),
   );
   const upgrade = { servers, from, to };
-  const { plan: written, why } = choosePlanFrom(options, upgrade);
+  const { plan: written, why } = (namedTo === undefined ? chooseWithoutNewRelease : choosePlanFrom)(options, upgrade);
   const chosen = Object.fromEntries((options.configure ?? []).map((text) => assigned('--configure', text)));
   const isAccepted = (issue: string) => acceptances.some(({ finding }) => finding === upgradeFindingPrefix + issue);
   const plan = addConfigureSteps(withAcceptedIssues(written, isAccepted), upgrade, chosen);
@@ -176,7 +193,7 @@ export async function resolveRequest(
   const generated = options.controllers === undefined ? [] : [path.basename(newControllers)];
   const filesRead = deployment.files.map((file) => resolveUserPath(file.path));
   inputs.push(...filesRead.filter((file) => generated.length === 0 || !isWithinFolder(file, newControllers)));
-  results ??= held.use(await lockResultFolder(evidenceFolder, inputs));
+  results ??= await lockResults(inputs);
   results.empty(inputs, generated);
   onEmptied();
 
@@ -216,6 +233,7 @@ export async function resolveRequest(
     proxies,
     releaseQuestions: releaseQuestionsOf(plan, upgrade),
     acceptances,
+    earlierRun,
   };
 }
 
@@ -228,6 +246,23 @@ const choosePlanFrom: typeof choosePlan = (request, upgrade) => {
     const assumed = `No file names your current release, so ${upgrade.from.rocketmq} was assumed. Name yours with --from.`;
     throw new SetupError(`${thrown.message}\n${assumed}`, { cause: thrown });
   }
+};
+
+/** Calls `choosePlan` for a command without `--to`, and throws `SetupError` unless the plan keeps the release. */
+const chooseWithoutNewRelease: typeof choosePlan = (request, upgrade) => {
+  const missing = '--to is missing. To upgrade, specify the new release, such as --to 5.5.1.';
+  let chosen: ChosenPlan;
+  try {
+    chosen = choosePlan(request, upgrade);
+  } catch (thrown) {
+    if (!(thrown instanceof SetupError)) throw thrown;
+    throw new SetupError(`${missing} Without it, the release stays the same:\n${thrown.message}`, { cause: thrown });
+  }
+  if (upgradedRoles(chosen.plan).size > 0) throw new SetupError(missing);
+  // A restart fits almost any cluster, so it would silently replace the upgrade of a user who forgot --to.
+  if (chosen.plan.goal === 'restart' && (request.goal ?? request.plan) === undefined)
+    throw new SetupError(`${missing} To restart the brokers, use --goal restart.`);
+  return chosen;
 };
 
 const readFiles: typeof readDeployment = (request) => {
@@ -244,7 +279,7 @@ function namedInputs(
 ): string[] {
   const stores = store?.map((text) => text.slice(text.indexOf('=') + 1));
   const named = [paths, namesrv, controller, broker, add, stores, accept].flatMap((list) => list ?? []);
-  return [...named.map(resolveUserPath), ...[from ?? [], to].flat().flatMap(pathsOfTargets)];
+  return [...named.map(resolveUserPath), ...[from ?? [], to ?? []].flat().flatMap(pathsOfTargets)];
 }
 
 function filesOf(paths: readonly string[], base: string): Set<string> {

@@ -9,7 +9,7 @@ import { pauseSummary } from './outages.ts';
 import type { Runbook } from './runbook.ts';
 import { renderMarkdown } from './pages/runbook-markdown.ts';
 
-const elected = { plan: 'elected-roles', from: '5.1.4', to: '5.5.1' };
+const elected = { plan: 'elected-roles', from: '5.1.4', to: '5.5.1', staysOpen: true };
 const intoControllerMode = {
   paths: ['two-hosts-with-accounts', 'new-controllers'],
   plan: 'cluster-to-controller-mode',

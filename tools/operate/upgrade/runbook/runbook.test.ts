@@ -78,7 +78,7 @@ test('a step has its precondition, downtime, host, commands and expectation, in 
     'Downtime begins: writes to broker-a stop',
     '- [ ] **On mq-a-0.example.com**',
     "```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4 | grep 'update broker config success'\n```",
-    '**Expect:** The route of broker-a has no writable queue.',
+    '**Expect:** No NameServer lists a writable queue of broker-a.',
   ]);
   assert.match(page, /"writes forbidden":\*\* Repeat the command/);
   assertOrder(page, ['**Do not go ahead: the rehearsal failed.**', 'One step failed.', 'failed after 1.2 s: it grows']);
@@ -179,18 +179,22 @@ test('the conclusion and the two answers are the boldest lines of a dry run, and
   assert.match(page, /In the folder where the host has start-broker\.sh \(\S+ in your files\):/);
 });
 
-test('the page shows every query of a step and of its rollback, also where a check asks the same', async () => {
+test('a sentence that introduces commands is followed by them on the page, also where a check asks the same', async () => {
   const { written } = await dryRunOf(nightSite(), { from: '4.9.7', to: '5.5.1' });
   const page = ['window.md', 'rollback.md'].map((name) => String(written.get(name))).join('\n');
   const { steps } = JSON.parse(String(written.get('steps.json'))) as StepsFile;
-  const entries = steps.flatMap(({ back, ...step }) => [step, back ?? [], back?.tasks ?? []].flat());
-  const queries = entries
-    .flatMap(({ hand }) => hand.flatMap(({ parts }) => parts))
-    .flatMap((part) => (part.kind === 'command' && part.readOnly ? commandLine(part) : []));
-  const lines = page.split('\n').map((line) => line.replace(/ &&$/, ''));
-  assert.ok(queries.length > 0);
+  const introduced = steps
+    .flatMap(({ back, hand }) => [hand, back?.hand ?? [], ...(back?.tasks ?? []).map((task) => task.hand)].flat())
+    .flatMap(({ parts }) =>
+      parts.flatMap((part, i) => {
+        const next = parts[i + 1];
+        const isQuery = next?.kind === 'command' && next.readOnly;
+        return part.kind === 'text' && part.text.endsWith(':') && isQuery ? `:\n\`\`\`sh\n${commandLine(next)}` : [];
+      }),
+    );
+  assert.ok(introduced.length > 0);
   assert.deepEqual(
-    queries.filter((query) => !lines.includes(query)),
+    introduced.filter((text) => !page.includes(text)),
     [],
   );
   assert.match(page, /Repeat them until .*:\n```sh\n.*brokerStatus.*\n.*brokerStatus/);

@@ -79,6 +79,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
       {
         ...assessment,
         unfinished: rehearsed?.unfinished,
+        isReleaseAssumed: isReleaseAssumed(files.from),
         surprises: unannouncedOutageMessages(rehearsed?.outages ?? []),
       },
       rehearsed?.outcome ?? 'not run',

@@ -12,6 +12,7 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { RehearsalResult } from '../rehearsal/rehearsal.ts';
+import type { GoAheadConclusion } from '../rehearsal/result/conclusion.ts';
 import { guaranteeSchema } from '../guarantees/guarantees.ts';
 import type { Outage } from './outages.ts';
 import type { RunbookSections } from './around-steps.ts';
@@ -68,6 +69,8 @@ const content = z.strictObject({
   language: z.enum(languages).optional(),
   from: release,
   to: release,
+  /** The conclusion of a runbook that has no maintenance window, and that `follow` therefore refuses. */
+  refusal: z.string().optional(),
   /** Every server that the steps affect, in its state before the first step. */
   servers: z.array(
     z.strictObject({
@@ -185,6 +188,7 @@ interface Upgrade {
 type Assessed = RunbookSections & {
   readonly fixFirst?: readonly string[];
   readonly outages?: readonly Outage[];
+  readonly conclusion?: GoAheadConclusion;
 };
 
 /**
@@ -223,6 +227,9 @@ export function buildStepsFile(
     ...(currentLanguage() !== 'en' && { language: currentLanguage() }),
     from: from.rocketmq,
     to: to.rocketmq,
+    ...(around?.conclusion?.hasWindow === false && {
+      refusal: [around.conclusion.text, ...around.conclusion.changes].join(' '),
+    }),
     servers: members.map((member) => ({
       name: nameOf(member),
       role: member.role,

@@ -4,7 +4,7 @@ import type { InstructionPart } from '../../../lab/upgrade/instructions/instruct
 import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { commandLine } from '../runbook/instruction-text.ts';
-import { readPlan } from '../../../lab/upgrade/plan-file.ts';
+import { readPlan, withAcceptedIssues } from '../../../lab/upgrade/plan-file.ts';
 import { referenceTarget } from '../../../lab/targets/reference.ts';
 import { runbookOf } from '../runbook/runbook.ts';
 import { sampleServers } from './samples.fixture.ts';
@@ -19,6 +19,8 @@ export interface RunbookCase {
   readonly paths: readonly string[];
   readonly base?: string;
   readonly plan?: string;
+  /** If true, the known issues that the plan would close a single group for are accepted. */
+  readonly staysOpen?: boolean;
   readonly from?: string;
   readonly to?: string;
   /** The issues that the jars of `to` list as patched. */
@@ -36,6 +38,7 @@ export async function runbookFor({
   to = '5.3.3',
   patches,
   images = {},
+  staysOpen = false,
 }: RunbookCase) {
   const release = (rocketmq: string) => ({
     ...referenceTarget(rocketmq.startsWith('4.') ? 'old' : 'new'),
@@ -43,7 +46,8 @@ export async function runbookFor({
     rocketmq,
   });
   const servers = withNewImages(sampleServers(paths, { base }), new Map(Object.entries(images)));
-  const files = await planForServers(servers, name, { ...release(to), patches }, release(from));
+  const plan = withAcceptedIssues(readPlan(name), () => staysOpen);
+  const files = await planForServers(servers, plan, { ...release(to), patches }, release(from));
   const assessment = {
     ...runbookSectionsOf(files),
     hazards: null,
@@ -52,7 +56,7 @@ export async function runbookFor({
     fixFirst: [],
     notes: [],
   };
-  const input = { plan: readPlan(name), files, masters: files.masters, assessment, rehearsed: null };
+  const input = { plan, files, masters: files.masters, assessment, rehearsed: null };
   const stepOf = (verb: PlanVerb, server: string) =>
     files.script.find(
       ({ action, members }) => action.verb === verb && members.some((member) => member.name === server),

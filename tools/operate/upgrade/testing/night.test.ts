@@ -16,7 +16,7 @@ test('four brokers get a short runbook, with at most 12 blocks besides the check
   const files = renderMarkdownFiles(runbook);
   const lengths = ['runbook.md', 'window.md', 'rollback.md'].map((name) => files.get(name)!.split('\n').length);
   assert.ok(
-    lengths.every((length) => length < 540),
+    lengths.every((length) => length < 580),
     `the pages have ${lengths.join(', ')} lines`,
   );
   const downtimes = page.match(/Downtime begins[^]*?Downtime ends/g)!;

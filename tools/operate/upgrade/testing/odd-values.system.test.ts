@@ -44,6 +44,10 @@ test('hostile configuration values cannot inject commands or terminal escapes in
         dLegerGroup: `g${group}`,
         dLegerPeers: peers,
         dLegerSelfId: `n${id}`,
+        authenticationMetadataProvider:
+          'org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider',
+        authorizationMetadataProvider:
+          'org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider',
         innerClientAuthenticationCredentials: "{'accessKey':'a','secretKey':'hidden-word'}",
       });
       const name = `broker-${group}${id}${value === misread ? '' : value.replaceAll('\\', '')}.conf`;
@@ -55,7 +59,7 @@ test('hostile configuration values cannot inject commands or terminal escapes in
   const more = ['--dry-run', '--changes'];
   const { run, results } = rehearse(t, folder.path, { plan: 'dledger-with-its-data', stores: {} }, { more });
   const { exitCode, all } = await run;
-  assert.equal(exitCode, 0, all);
+  assert.equal(exitCode, 2, all);
   const textOf = (file: string) => readFileSync(path.join(results, file), 'utf8');
   for (const text of [all, textOf('runbook.md'), textOf('runbook.html'), textOf('window.md'), textOf('window.html')]) {
     assert.doesNotMatch(text, controlCharacter);

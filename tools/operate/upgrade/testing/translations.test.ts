@@ -113,7 +113,7 @@ test(
         .join('\n')
         .replaceAll(/^```\w[^]*?^```|"[^"\n]*"|（英文）：.*/gm, '');
       assert.deepEqual(prose.match(/.{0,20}\b[a-z]+ [a-z]+ [a-z]+\b.{0,40}/gi), null);
-      assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#rollback">回滚/);
+      assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#verdict">结论/);
     }
   },
 );

@@ -24,7 +24,8 @@ import { judgeRehearsal } from '../../../operate/upgrade/rehearsal/result/histor
 import { lastingCase } from './commands.fixture.ts';
 import { matrixExitCode, matrixVerdict } from '../../matrix/verdict.ts';
 import { referenceLineUp } from '../../matrix/line-up.ts';
-import { rehearsalOutcomeOf, rehearsalVerdictOf } from '../../../operate/upgrade/rehearsal/result/verdict.ts';
+import { rehearsalOutcomeOf } from '../../../operate/upgrade/rehearsal/result/verdict.ts';
+import { exitCodeAfter } from '../../../operate/upgrade/testing/conclusion.fixture.ts';
 import { scheduleOfCases } from '../../campaign/run-schedules.fixture.ts';
 import { violationsInFailure } from '../../../lab/judge/checks.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
@@ -129,7 +130,7 @@ function ofRehearsal({ histories }: HealthyRun): Outcome {
   const verdict = outcome === 'passed' ? 'pass' : outcome === 'failed' ? 'fail' : outcome;
   return {
     verdict,
-    exitCode: rehearsalVerdictOf(result).exitCode,
+    exitCode: exitCodeAfter(outcome),
     failed: evidence.violations.map(({ check }) => check),
   };
 }

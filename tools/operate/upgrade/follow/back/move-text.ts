@@ -63,7 +63,7 @@ export function statusMessages(status: MoveStatus, now: Snapshot, isInteractive:
       : [{ kind: 'event', text: t`Left out, because the controllers have no leader: ${title}.` }];
   const verify = status.verify.map((result) => t` Verify that ${describeRequirement(result)}.`).join('');
   if (status.kind === 'done') {
-    const text = isManualMove(move) ? t`Assuming that this was done: ${title}.` : t`Done: ${title}.`;
+    const text = isManualMove(move) ? t`Not seen: ${title}.` : t`Done: ${title}.`;
     const exit = isStopStep(move) ? ` ${afterStopNotice(move.servers)}` : '';
     return [{ kind: 'done', text: text + verify + exit }];
   }

@@ -104,6 +104,16 @@ export class RollbackTracker {
     return this.#hasBegun && this.#state.done >= this.#moves.length;
   }
 
+  /** The titles of the moves that nobody has confirmed, and that no poll could show. */
+  get unseen(): readonly string[] {
+    return this.#state.unseen ?? [];
+  }
+
+  /** True if a restarted server failed a check in the latest poll, or the next move would lose data. */
+  get hasProblems(): boolean {
+    return this.#current?.kind === 'blocked' && this.#current.problems.length > 0;
+  }
+
   /** Why the rollback is impossible, or null. */
   get refusal(): string | null {
     return whyNoRollback(this.#outline.runbook, this.#state.entries);
@@ -144,12 +154,13 @@ export class RollbackTracker {
     const silent = this.#hasBegun ? [] : unresponsiveServerMessages(this.#outline, now);
     const statuses = refusal === null && silent.length === 0 ? this.#advance(now) : [];
     this.isLeftToOperator ||= refusal !== null;
+    const hasClosing = this.isOver ? this.unseen.length === 0 : this.isLeftToOperator;
     const opening = refusal === null ? rollbackIntroduction(runbook, this.#state.entries) : [refusal];
     const lines = [
       ...notices,
       ...[...opening, ...silent].map((text) => ({ kind: 'waits', text }) as const),
       ...statuses.flatMap((status) => statusMessages(status, now, this.isInteractive)),
-      ...(refusal === null && (this.isOver || this.isLeftToOperator) ? [closingMessage(this.isOver)] : []),
+      ...(refusal === null && hasClosing ? [closingMessage(this.isOver)] : []),
     ];
     this.#previous = now;
     this.#current = statuses.at(-1);
@@ -160,7 +171,7 @@ export class RollbackTracker {
 
   /**
    * Advances past the moves that are done, and returns the status of each move examined. Without a terminal, a manual
-   * move is offered together with the next move, and counts as done when that move is done.
+   * move is offered together with the next move, and is noted as unseen when that move is done.
    */
   #advance(now: Snapshot): MoveStatus[] {
     const scene = { outline: this.#outline, now, brokers: this.#state.brokers };
@@ -171,6 +182,7 @@ export class RollbackTracker {
       statuses.push(status);
       if (status.kind === 'due') this.#noteOffer(status.move, status.servers, now);
       if (status.kind === 'needless' && this.#state.done < i) continue;
+      if (status.kind === 'done') this.#noteUnseen(statuses);
       if (status.kind === 'done') this.#recordMoves(statuses, now.atMs);
       if (status.kind === 'done' || status.kind === 'needless') this.#state.done = i + 1;
       else if (status.kind !== 'due' || this.isInteractive || !isManualMove(status.move)) return statuses;
@@ -300,6 +312,13 @@ export class RollbackTracker {
     return requirements.map((requirement) =>
       checkRequirement(requirement, { ...seen, now: withoutStaleRecords(polled) }),
     );
+  }
+
+  #noteUnseen(statuses: readonly MoveStatus[]): void {
+    const isPassed = ({ kind, move }: MoveStatus) =>
+      kind !== 'needless' && isManualMove(move) && this.#moves.indexOf(move) >= this.#state.done;
+    const titles = statuses.filter(isPassed).map(({ move }) => moveTitle(move));
+    if (!this.isInteractive && titles.length > 0) this.#state.unseen = [...this.unseen, ...titles];
   }
 
   #noteOffer(move: RollbackMove, servers: readonly string[], now: Snapshot): void {

@@ -1,4 +1,5 @@
 import { t } from '../../../../base/text/language.ts';
+import type { Verdict } from '../../../../base/verdict.ts';
 import type { CommandResult } from '../../../../base/text/result.ts';
 import { type Condition, conditionMeanings } from '../../../../lab/upgrade/conditions/condition.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
@@ -81,7 +82,7 @@ export function planRollback(runbook: StepsFile, progress: Progress): Rollback {
 export function rollbackInstructions(
   runbook: StepsFile,
   progress: Progress,
-): CommandResult & { readonly details: readonly string[] } {
+): Verdict & CommandResult & { readonly details: readonly string[] } {
   const { entries: recorded, needsDone } = planRollback(runbook, progress);
   const entries =
     progress.rollback?.entries ??
@@ -98,6 +99,7 @@ export function rollbackInstructions(
       : [];
   if (blocks.length === 0)
     return {
+      outcome: unrecorded.length > 0 ? 'undecided' : 'passed',
       details: unrecorded,
       verdict: t`No step has changed anything: there is nothing to roll back.`,
       notTested,
@@ -107,6 +109,7 @@ export function rollbackInstructions(
     ? t`It cannot see the rollback of every step, so add --done with the last step that you have not undone, or 0.`
     : t`It finds its position from the cluster.`;
   return {
+    outcome: unrecorded.length > 0 ? 'undecided' : 'passed',
     details: [...unrecorded, ...rollbackIntroduction(runbook, entries), ...blocks],
     verdict: t`The rollback from the recorded position is above. follow has run none of it.`,
     evidence: [t`For another attempt, run follow again. ${again}`],
@@ -115,8 +118,8 @@ export function rollbackInstructions(
   };
 }
 
-export function refusedRollback(refusal: string): Pick<CommandResult, 'verdict' | 'next'> {
-  return { verdict: refusal, next: [t`Run follow without --back to finish the upgrade.`] };
+export function refusedRollback(refusal: string): Verdict & CommandResult {
+  return { outcome: 'failed', verdict: refusal, next: [t`Run follow without --back to finish the upgrade.`] };
 }
 
 export function whyNoRollback(runbook: StepsFile, entries: Entries): string | null {

@@ -5,6 +5,7 @@ import type { StepsFile } from '../../runbook/steps-file.ts';
 import { initialProgress, readProgress, writeProgress } from '../progress.ts';
 import { simulateUpgrade, stepNumberOf } from '../simulated-upgrade.fixture.ts';
 import { storedRunbook } from '../stored.fixture.ts';
+import { upgradeVerdict } from '../verdict.ts';
 
 const old = storedRunbook('fixed-roles');
 const runbook: StepsFile = { ...old, changes: [] };
@@ -75,6 +76,7 @@ test('a master restarted on an empty store blocks the upgrade, even after its ne
   const recorded = tracker.progress.baseline!.find(({ name }) => name === master)!;
   assert.ok(cluster.poll().brokers.find(({ name }) => name === master)!.logEnd!.offset > recorded.logEnd!);
   assert.ok(isHeld());
+  assert.equal(upgradeVerdict(tracker, runbook.steps.length, '').outcome, 'failed');
 });
 
 test('a restart on the old release is reported without the guarantee changes that it causes', () => {

@@ -8,6 +8,7 @@ import { type SimulatedSite, siteFor, siteOf, withOlderRunbook } from './sites.f
 import { casesFolder } from '../../testing/cases.fixture.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
 import { upgradeRecordMarkdown } from '../record.ts';
+import { rollbackVerdict } from '../verdict.ts';
 
 const size = { groups: 1, replicas: 2 };
 const group = 'broker-a';
@@ -138,7 +139,7 @@ for (const isInteractive of [true, false]) {
   test(`${mode}, the record keeps the upgrade and its rollback, also after a second upgrade`, () => {
     const run = upgraded(moving, isInteractive);
     const rowsOf = (progress: typeof initialProgress, row: RegExp) =>
-      upgradeRecordMarkdown(moving.runbook, progress).match(row) ?? [];
+      upgradeRecordMarkdown(moving.runbook, progress, '').match(row) ?? [];
     const step = /^\| \d+ \|/gm;
     const undo = /^\| Undo step.*/gm;
     const steps = rowsOf(run.tracker.progress, step);
@@ -150,6 +151,13 @@ for (const isInteractive of [true, false]) {
     run.obeyUntil();
     assert.deepEqual(rowsOf(run.tracker.progress, undo), entries);
     assert.ok(rowsOf(run.tracker.progress, step).length > steps.length);
+  });
+
+  test(`${mode}, a rollback passes only if its unseen entries were confirmed`, async () => {
+    const run = upgraded(await siteFor('fixed-roles', size), isInteractive);
+    run.obeyRollback(run.tracker.progress);
+    const { outcome } = rollbackVerdict(run.rollback!, '');
+    assert.deepEqual([run.rollback!.isOver, outcome], [true, isInteractive ? 'passed' : 'undecided']);
   });
 
   test(`${mode}, follow says in both directions that a stopped broker has to exit before it starts again`, () => {
@@ -166,6 +174,7 @@ test('steps that only --done has recorded stay in the record when the position i
   const record = upgradeRecordMarkdown(
     moving.runbook,
     progressWithDoneSteps(progressWithDoneSteps(initialProgress, 3), 0),
+    '',
   );
   assert.equal(record.match(/^\| \d .*\(undone\)/gm)?.length, 3);
 });

@@ -26,6 +26,8 @@ export class SimulatedRun {
   /** What `follow` has printed, and what the operator and the faults have done. */
   readonly transcript: string[] = [];
   tracker!: UpgradeTracker;
+  /** The tracker of the latest rollback. */
+  rollback?: RollbackTracker;
   /** The step that the operator will confirm once without doing it. */
   forgets: number | null = null;
   /** Messages that a mistake has taken from their group before `follow` could see it. */
@@ -109,8 +111,12 @@ export class SimulatedRun {
       const isMisled = assumedStopped.some((name) => this.cluster.server(name).process !== null);
       const isAnswered = !isMisled && this.#obeyAll(actions);
       if (isDue()) return;
-      if (this.tracker.isLeftToOperator && isAnswered)
-        this.startFollow(progressWithDoneSteps(this.tracker.progress, this.site.script.length));
+      if (this.tracker.isLeftToOperator && isAnswered) {
+        const { progress } = this.tracker;
+        this.startFollow(
+          progressWithDoneSteps(progress, progress.unconfirmed?.at(-1)?.number ?? this.site.script.length),
+        );
+      }
       if (this.tracker.done !== best) {
         best = this.tracker.done;
         sinceTick = this.cluster.tick;
@@ -143,6 +149,7 @@ export class SimulatedRun {
   obeyRollback(progress: UpgradeProgress, polls?: number): UpgradeProgress {
     const tracker = new RollbackTracker(this.site.runbook, JSON.parse(JSON.stringify(progress)) as UpgradeProgress);
     tracker.isInteractive = this.#isInteractive;
+    this.rollback = tracker;
     let offered: RollbackMove[] = [];
     for (let i = 0; i !== polls && !tracker.isOver && !tracker.isLeftToOperator; i++) {
       assert.ok(i < ticksMax / 10, `the rollback does not get on:\n${this.transcript.slice(-8).join('\n')}`);

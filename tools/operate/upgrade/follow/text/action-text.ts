@@ -14,7 +14,6 @@ import {
 import { downtimeNotices } from '../observe/downtime.ts';
 import {
   changesServerState,
-  isFileEditStep,
   isSuccessfulStartStep,
   type StoredStep,
   isStopStep,
@@ -28,6 +27,7 @@ import {
   startInstructionBlock,
 } from '../instruction.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
+import { hasOperatorMovedPast } from '../decide/requirements.ts';
 import type { UpgradePosition } from '../observe/position.ts';
 import { aheadOfMasterText, remediesFor, explainWhyToUndoStop } from './remedies.ts';
 import { isBlocking, needsManualCheck, describeRequirement, reasonsText } from '../decide/step-conditions.ts';
@@ -91,13 +91,9 @@ function ownMessages(
     case 'run':
       return offerLines(action, previous, context);
     case 'ask': {
-      const { position, isInteractive } = context;
-      if (!isInteractive && position.isShown(action.step) && position.hasRun(action.step))
-        return isFileEditStep(action.step)
-          ? []
-          : [{ kind: 'waits', text: t`Assuming that step ${action.step.number} was done. If not, do it now.` }];
       const question = t`The cluster does not show whether ${subjectOf(action.step)} was run.`;
-      const text = isInteractive ? question : t`${question} If not, do it now.`;
+      const isTooLate = hasOperatorMovedPast(context.position, action.step);
+      const text = context.isInteractive || isTooLate ? question : t`${question} If not, do it now.`;
       return [{ kind: 'waits', text }, once(stepLine(action, undefined, context), `asked ${action.step.number}`)];
     }
     case 'wait':

@@ -11,7 +11,7 @@ export function procedureAnswerOf(
   mistakes: readonly string[],
   isComplete: boolean,
 ): ProcedureAnswer {
-  if (outcome === 'failed') return 'fails';
+  if (outcome === 'failed' || outcome === 'deviates') return 'fails';
   if (mistakes.length > 0) return 'harmful order';
   return isComplete ? 'works' : 'unknown';
 }

@@ -7,30 +7,31 @@ import { applyAcceptances } from '../../guarantees/acceptance.ts';
 import { writeFiles } from '../../testing/containers.fixture.ts';
 import { dryRun, dryRunOf } from '../../testing/dry-run.fixture.ts';
 import { nightSite } from '../../testing/night-site.fixture.ts';
-import { decideWhetherToGoAhead } from './conclusion.ts';
+import { cleanAssessment as clean } from '../../testing/conclusion.fixture.ts';
+import { decideWhetherToGoAhead, type RehearsalOutcome } from './conclusion.ts';
 import type { Runbook } from '../../runbook/runbook.ts';
 
-const clean = {
-  dangers: [],
-  risks: [],
-  fixFirst: [],
-  decisions: [],
-  ownServer: null,
-  settlement: applyAcceptances([], []),
-};
-
 test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ahead', () => {
-  assert.equal(decideWhetherToGoAhead(clean, 'passed').kind, 'go ahead');
-  for (const outcome of ['failed', 'weakened'] as const)
-    assert.equal(decideWhetherToGoAhead(clean, outcome).kind, 'do not');
-  for (const outcome of ['not run', 'unfinished', 'stalled', 'deviates', 'lossy'] as const)
-    assert.equal(decideWhetherToGoAhead(clean, outcome).kind, 'after changes', outcome);
-  for (const open of ['dangers', 'risks', 'fixFirst', 'decisions'])
-    assert.equal(decideWhetherToGoAhead({ ...clean, [open]: ['one'] }, 'passed').kind, 'after changes', open);
-  assert.equal(
-    decideWhetherToGoAhead({ ...clean, ownServer: { said: '', command: '' } }, 'passed').kind,
-    'after changes',
-  );
+  const decide = (facts: object, outcome: RehearsalOutcome) => {
+    const verdict = decideWhetherToGoAhead({ ...clean, ...facts }, outcome);
+    return [verdict.kind, verdict.outcome, verdict.hasWindow];
+  };
+  const doNot = ['do not', 'failed', false];
+  const notReady = ['after changes', 'undecided', true];
+  assert.deepEqual(decide({}, 'passed'), ['go ahead', 'passed', true]);
+  assert.deepEqual(decide({}, 'not run'), ['after changes', 'passed', true]);
+  for (const outcome of ['failed', 'weakened', 'deviates', 'lossy'] as const)
+    assert.deepEqual(decide({ decisions: ['one'] }, outcome), doNot, outcome);
+  for (const outcome of ['unfinished', 'stalled'] as const) assert.deepEqual(decide({}, outcome), notReady, outcome);
+  for (const outcome of ['passed', 'not run'] as const) {
+    for (const harm of ['dangers', 'mistakes']) assert.deepEqual(decide({ [harm]: ['one'] }, outcome), doNot, harm);
+    for (const open of ['risks', 'fixFirst', 'decisions'])
+      assert.deepEqual(decide({ [open]: ['one'] }, outcome), notReady, open);
+  }
+  assert.deepEqual(decide({ ownServer: { said: '', command: '' } }, 'passed'), notReady);
+  const assumed = { mistakes: ['one'], isReleaseAssumed: true };
+  assert.deepEqual(decide(assumed, 'not run'), ['after changes', 'undecided', false]);
+  assert.deepEqual(decide(assumed, 'failed'), doNot);
 });
 
 test('a verdict begins with its conclusion, and follow gets the grave hazard of a release in every language', async () => {
@@ -105,7 +106,7 @@ test('the offered entries settle the decisions and risks, each only its own, and
 test('an accepted loss in a trial excuses no failure, and the doctor leaves such entries to rehearse', () => {
   const entries = [{ finding: 'upgrade/trial-loss', reason: 'only logs' }];
   const facts = { ...clean, settlement: applyAcceptances([], entries) };
-  assert.equal(decideWhetherToGoAhead(facts, 'lossy').kind, 'go ahead');
+  assert.equal(decideWhetherToGoAhead(facts, 'passed').kind, 'go ahead');
   assert.equal(decideWhetherToGoAhead(facts, 'failed').kind, 'do not');
   assert.deepEqual(separateAcceptedFindings([], entries, '/').unused, []);
 });

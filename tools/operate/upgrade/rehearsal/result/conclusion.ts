@@ -1,10 +1,14 @@
 import { t } from '../../../../base/text/language.ts';
+import type { Verdict } from '../../../../base/verdict.ts';
 import type { UpgradeAssessment } from '../assessment.ts';
 import { upgradeFindingPrefix } from '../../../doctor/accepted.ts';
 
-/** The recommendation of whether to carry out a runbook in production. */
-export interface GoAheadConclusion {
+/** The verdict of `rehearse`: whether to carry out a runbook in production. */
+export interface GoAheadConclusion extends Verdict {
+  /** A sound dry run has passed, but is `after changes`, because the plan has yet to be rehearsed. */
   readonly kind: 'go ahead' | 'after changes' | 'do not';
+  /** False if the steps failed or can do harm. The runbook then has no maintenance window, and `follow` refuses it. */
+  readonly hasWindow: boolean;
   readonly text: string;
   /** The changes that the user must make before going ahead. */
   readonly changes: readonly string[];
@@ -13,9 +17,9 @@ export interface GoAheadConclusion {
 /**
  * The overall outcome of a rehearsal.
  * - `stalled`: the steps passed, but in a trial failover after them a new master accepted no writes.
- * - `lossy`: the steps passed, but a trial failover lost messages.
+ * - `lossy`: the steps passed, but a trial failover lost messages as the settings allow, and that is not accepted.
  * - `weakened`: the steps passed, but a trial failover lost messages that the settings do not allow it to lose.
- * - `deviates`: a check failed because of a known issue.
+ * - `deviates`: a check failed because of a known issue that is not accepted.
  */
 export type RehearsalOutcome =
   | 'not run'
@@ -35,36 +39,57 @@ type ConclusionInput = Pick<
     /** The measured outages that the runbook does not announce. */
     readonly surprises?: readonly string[];
     readonly unfinished?: readonly string[];
+    /** True if neither the user nor their files name the release that runs now. */
+    readonly isReleaseAssumed?: boolean;
   };
 
 export function decideWhetherToGoAhead(facts: ConclusionInput, outcome: RehearsalOutcome): GoAheadConclusion {
-  const { dangers, risks, fixFirst, decisions, ownServer, settlement, mistakes = [], surprises = [] } = facts;
-  const doNot = (text: string): GoAheadConclusion => ({ kind: 'do not', text, changes: [] });
-  if (outcome === 'failed') return doNot(t`Do not go ahead: the rehearsal failed.`);
-  if (mistakes.length > 0) return doNot(t`Do not go ahead: the order of the steps can do harm.`);
-  if (outcome === 'weakened')
-    return doNot(t`Do not go ahead: the steps passed, but the resulting cluster failed a trial failover.`);
-  const isUnproven = outcome === 'not run' || ownServer !== null;
-  const changes = [
+  const harm = harmText(facts);
+  // A harm that follows from an assumed release is no verdict on the user's cluster.
+  const refusal = failureText(outcome) ?? (facts.isReleaseAssumed ? undefined : harm);
+  if (refusal !== undefined) return { outcome: 'failed', kind: 'do not', hasWindow: false, text: refusal, changes: [] };
+  const hasWindow = harm === undefined;
+  const changes = openPoints(facts, outcome);
+  const rehearse = t`Rehearse all steps on Apache RocketMQ.`;
+  if (changes.length === 0 && outcome === 'not run') {
+    const text = t`The plan is sound, as far as a dry run can tell. Before you go ahead:`;
+    return { outcome: 'passed', kind: 'after changes', hasWindow, text, changes: [rehearse] };
+  }
+  if (outcome === 'not run' || facts.ownServer !== null) changes.push(rehearse);
+  if (changes.length === 0)
+    return { outcome: 'passed', kind: 'go ahead', hasWindow, text: goAheadText(facts), changes };
+  const text = t`Not ready yet. Before you go ahead:`;
+  return { outcome: 'undecided', kind: 'after changes', hasWindow, text, changes };
+}
+
+function failureText(outcome: RehearsalOutcome): string | undefined {
+  const texts: Partial<Record<RehearsalOutcome, string>> = {
+    failed: t`Do not go ahead: the rehearsal failed.`,
+    weakened: t`Do not go ahead: the steps passed, but the resulting cluster failed a trial failover.`,
+    lossy: t`Do not go ahead: the steps passed, but a trial failover lost acknowledged messages.`,
+    deviates: t`Do not go ahead: a check failed through a known issue that you have not accepted.`,
+  };
+  return texts[outcome];
+}
+
+function harmText({ mistakes = [], dangers }: ConclusionInput): string | undefined {
+  if (mistakes.length > 0) return t`Do not go ahead: the order of the steps can do harm.`;
+  return dangers.length > 0 ? t`Do not go ahead: with these files, the steps can do harm.` : undefined;
+}
+
+function openPoints(facts: ConclusionInput, outcome: RehearsalOutcome): string[] {
+  const { risks, fixFirst, decisions, surprises = [] } = facts;
+  return [
     ...surprises,
-    dangers.length > 0 && t`Resolve each warning about your files or the plan.`,
+    harmText(facts) !== undefined && t`Resolve each warning about your files or the plan.`,
     fixFirst.length > 0 && t`Fix the errors that your files already have.`,
     decisions.length > 0 && decisionsText(decisions),
     risks.length > 0 && t`Apply the workarounds for the known issues that this upgrade adds, or accept those risks.`,
-    outcome === 'lossy' &&
-      !settlement.acceptsTrialLoss &&
-      t`Prevent the loss that the trial failover showed, or accept it.`,
-    outcome === 'deviates' &&
-      t`Accept each known issue that failed a check, and prepare for any loss in the trial failover.`,
     outcome === 'stalled' &&
       t`Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.`,
     outcome === 'unfinished' &&
       t`Rehearse again, to get a result for ${facts.unfinished?.join(t` and `) || t`every check`}.`,
-    isUnproven && t`Rehearse all steps on Apache RocketMQ.`,
   ].filter((change) => change !== false);
-  return changes.length === 0
-    ? { kind: 'go ahead', text: goAheadText(facts, outcome), changes }
-    : { kind: 'after changes', text: t`Not ready yet. Before you go ahead:`, changes };
 }
 
 function decisionsText(decisions: readonly string[]): string {
@@ -73,12 +98,12 @@ function decisionsText(decisions: readonly string[]): string {
   return t`Settle the "Open decisions" in the runbook (${decisions.length}).${example}`;
 }
 
-function goAheadText({ settlement, exposure }: ConclusionInput, outcome: RehearsalOutcome): string {
+function goAheadText({ settlement, exposure }: ConclusionInput): string {
   const losses = (exposure?.knownLosses ?? []).filter(({ isGrave, isAccepted }) => isGrave && isAccepted);
   if (losses.length > 0)
     return t`Go ahead: the procedure works. The resulting cluster can lose acknowledged messages, which you accepted: ${losses.map(({ id }) => upgradeFindingPrefix + id).join(', ')}.`;
-  if (outcome === 'lossy')
-    return t`Go ahead, although the trial failover lost acknowledged messages. The notes list what you accepted.`;
+  if (settlement.acceptsTrialLoss)
+    return t`Go ahead: the procedure works. A failover can lose acknowledged messages, which you accepted.`;
   return settlement.accepted.length > 0
     ? t`Go ahead: the procedure works. The decisions and risks that you accepted still apply; the notes list them.`
     : t`Go ahead: the procedure works.`;

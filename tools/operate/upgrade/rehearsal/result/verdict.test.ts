@@ -10,6 +10,7 @@ import type { MessageCheck } from '../../../../lab/upgrade/load/message-check.ts
 import { verbs } from '../../../../lab/upgrade/verbs/verbs.ts';
 import { type DisconnectionTrialResult, lossPeriodsOf } from '../../guarantees/disconnection-trial.ts';
 import { disconnectionText } from '../../guarantees/failover-text.ts';
+import { exitCodeAfter } from '../../testing/conclusion.fixture.ts';
 import { measuredOutages } from './measured-outages.ts';
 import type { PlanVerb } from '../../../../lab/upgrade/action.ts';
 
@@ -49,7 +50,7 @@ const ownLog = { group: 'g', of: 'b0', bytes: 100, kept: 100 };
 function expect(result: Partial<RehearsalResult>, exitCode: number, answer: string, ...lines: readonly RegExp[]): void {
   const verdict = rehearsalVerdictOf({ ...good, ...result });
   const text = verdict.lines.join('\n');
-  assert.equal(verdict.exitCode, exitCode, text);
+  assert.equal(exitCodeAfter(rehearsalOutcomeOf({ ...whole, ...result })), exitCode, text);
   assert.ok(text.startsWith(answer), text);
   for (const line of lines) assert.match(text, line);
 }
@@ -141,7 +142,7 @@ test('a run that ended early fails, and the verdict gives the step and the reaso
     'The upgrade failed at step 2 of 2: the logs differ. Writes to g stopped for 4.0 s and did not resume.',
   );
   const stopped = { ...executed, outcome: 'stopped' as const, steps: [held(script[0]!)] };
-  expect({ run: stopped }, 1, 'You stopped the rehearsal after step 1 of 2. No acknowledged message was lost.');
+  expect({ run: stopped }, 2, 'You stopped the rehearsal after step 1 of 2. No acknowledged message was lost.');
 });
 
 test('a lost message or failed check fails the rehearsal, even if every step succeeded', () => {
@@ -207,7 +208,7 @@ test("pending messages from the user's stores fail the rehearsal if they are ove
   );
 });
 
-test('a loss in the trial failover fails the rehearsal only where the old settings allowed none', () => {
+test('a loss in the trial failover fails the rehearsal, even if the settings allow it', () => {
   const group = { group: 'g', wasSynchronous: true, sent: 9, acknowledged: 7, lost: 7 };
   const trial = (overrides: object) => ({ failover: { groups: [{ ...group, ...overrides }], skipped: [] } });
   expect(
@@ -216,10 +217,10 @@ test('a loss in the trial failover fails the rehearsal only where the old settin
     'The steps lost no acknowledged message. Writes stopped as planned, for less than 0.5 s. After the upgrade, a failover of g ',
     /is missing 7\. The old settings allowed no/,
   );
-  expect(trial({ wasSynchronous: false }), 0, 'The steps', /is missing 7\. The old settings allowed that too/);
+  expect(trial({ wasSynchronous: false }), 1, 'The steps', /is missing 7\. The old settings allowed that too/);
   expect(trial({ acknowledged: 0, lost: 0 }), 0, 'No', /No message was acknowledged while the slaves were frozen/);
-  expect(trial({ lost: null }), 0, 'The steps', /left the SyncStateSet/);
-  expect(trial({ sent: 0, acknowledged: 0, lost: 0 }), 0, 'No', /inconclusive/);
+  expect(trial({ lost: null }), 2, 'The steps', /left the SyncStateSet/);
+  expect(trial({ sent: 0, acknowledged: 0, lost: 0 }), 2, 'No', /inconclusive/);
 });
 
 test('the first line says what a disconnected master lost, and claims no safety if that is unknown', () => {
@@ -234,7 +235,7 @@ test('the first line says what a disconnected master lost, and claims no safety 
   });
   expect(trial({}), 0, 'No acknowledged message was lost.', /^.*disconnected master lost no acknowledged message/);
   expect(trial({}), 0, 'No', /without an operator, and writes resumed after 12\.0 s/);
-  expect(trial({ stoppedMs: null }), 0, 'No', /writes did not resume without the old master/);
+  expect(trial({ stoppedMs: null }), 2, 'No', /writes did not resume without the old master/);
   expect(
     trial({ lost: 4 }),
     1,
@@ -243,11 +244,11 @@ test('the first line says what a disconnected master lost, and claims no safety 
   );
   expect(
     trial({ lost: 4, wasSynchronous: false }),
-    0,
+    1,
     'The steps lost no',
     /^.*lost messages.*These settings allow that/,
   );
-  expect(trial({ lost: null, reason: 'No election.' }), 0, 'The steps lost no', /^.*It is unknown .*: No election\./);
+  expect(trial({ lost: null, reason: 'No election.' }), 2, 'The steps lost no', /^.*It is unknown .*: No election\./);
 });
 
 test('messages that are skipped or unreadable after the rollback fail the rehearsal', () => {
@@ -269,7 +270,7 @@ test('a rehearsal passes only if every trial has a result, and writes resumed af
   assert.equal(outcomeOf({}), 'passed');
   assert.equal(outcomeOf({ elections: [elected, { group: 'h', stoppedMs: null }] }), 'stalled');
   assert.equal(outcomeOf({ disconnected: [{ ...cutOff, stoppedMs: null }] }), 'stalled');
-  assert.equal(outcomeOf({ disconnected: [{ ...cutOff, lost: 4, stoppedMs: null }] }), 'stalled');
+  assert.equal(outcomeOf({ disconnected: [{ ...cutOff, lost: 4, stoppedMs: null }] }), 'lossy');
   assert.equal(outcomeOf({ groups: [{ ...frozen, acknowledged: 9, lost: null }] }), 'unfinished');
   assert.equal(outcomeOf({ groups: [{ ...frozen, sent: 0 }] }), 'unfinished');
 });
@@ -279,6 +280,15 @@ test('a violation that a known issue explains is named, and is no pass', () => {
   assert.equal(rehearsalOutcomeOf(result), 'deviates');
   assert.equal(rehearsalOutcomeOf(result, result.shownIssues), 'passed');
   assert.match(rehearsalVerdictOf(result).summary.at(-1)!, /known issue slaves-recreate-all-topics/);
+});
+
+test('an unaccepted loss or known issue stands although a trial is unfinished, and an accepted one hides nothing', () => {
+  const groups = [{ group: 'g', wasSynchronous: false, sent: 9, acknowledged: 7, lost: 7 }];
+  const lossy = { ...whole, failover: { groups, skipped: [] } };
+  assert.equal(rehearsalOutcomeOf({ ...lossy, wayBack: null }), 'lossy');
+  assert.equal(rehearsalOutcomeOf({ ...lossy, wayBack: null }, ['trial-loss']), 'unfinished');
+  assert.equal(rehearsalOutcomeOf(lossy, ['trial-loss']), 'passed');
+  assert.equal(rehearsalOutcomeOf({ ...good, shownIssues: ['slaves-recreate-all-topics'] }), 'deviates');
 });
 
 test('a rehearsal without the trials, or without a rollback that is possible, is unfinished', () => {
@@ -324,7 +334,8 @@ test('a loss in a trial leaves the procedure working, and passes only as the acc
       ofTrials: knownLoss.violations.map(({ text }) => text),
     };
     const result = { ...whole, failover: { ...whole.failover, disconnected }, evidence, ...more };
-    return [rehearsalOutcomeOf(result, accepted), rehearsalVerdictOf(result, accepted).exitCode];
+    const outcome = rehearsalOutcomeOf(result, accepted);
+    return [outcome, exitCodeAfter(outcome)];
   };
   assert.deepEqual(judged({}, ['lone']), ['passed', 0]);
   assert.deepEqual(judged({}, []), ['weakened', 1]);

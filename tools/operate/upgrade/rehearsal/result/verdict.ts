@@ -21,16 +21,10 @@ export interface RehearsalVerdict {
   readonly summary: readonly string[];
   /** The lines that say what the trial failovers lost, or that they lost nothing. */
   readonly trials: readonly string[];
-  /**
-   * The exit code: 0 if every step succeeded, writes resumed and nothing was lost; 1 otherwise, even if the loss was
-   * deliberate; 2 if nothing failed but a required check had no evidence. A loss in a trial counts only if the old
-   * settings did not allow it, and it is not an accepted known issue.
-   */
-  readonly exitCode: 0 | 1 | 2;
 }
 
 /**
- * Returns the verdict on a rehearsal: its report lines and exit code.
+ * Returns the lines that report what a rehearsal has shown.
  * @param accepted the ids of the known issues that the operator has accepted
  */
 export function rehearsalVerdictOf(result: RehearsalResult, accepted: readonly string[] = []): RehearsalVerdict {
@@ -62,7 +56,6 @@ export function rehearsalVerdictOf(result: RehearsalResult, accepted: readonly s
     ],
     summary: [procedure.answer, ...procedure.summary, ...lacking],
     trials: [...weakening, ...killed, ...disconnected.map(disconnectionText), ...failures],
-    exitCode: hasFailed ? 1 : lacking.length > 0 ? 2 : 0,
   };
 }
 
@@ -80,6 +73,10 @@ function unacceptedViolations({ failover, evidence }: RehearsalResult, accepted:
   ];
 }
 
+/**
+ * Returns the gravest finding of a rehearsal.
+ * @param accepted the names of the risks that the operator has accepted
+ */
 export function rehearsalOutcomeOf(result: RehearsalResult, accepted: readonly string[] = []): RehearsalOutcome {
   const { run, failover, shownIssues = [] } = result;
   // If the user stopped the rehearsal, judge it as if it had completed. Stopping is not a failure, even during a write
@@ -87,16 +84,15 @@ export function rehearsalOutcomeOf(result: RehearsalResult, accepted: readonly s
   const judged =
     run.outcome === 'stopped' ? { ...result, run: { ...run, outcome: 'completed' as const, downtimes: [] } } : result;
   if (procedureVerdictOf(judged).hasFailed) return 'failed';
-  const { exitCode } = rehearsalVerdictOf(judged, accepted);
-  if (exitCode === 1) return 'weakened';
+  if (weakenedGroups(failover, accepted).length + unacceptedViolations(result, accepted).length > 0) return 'weakened';
   const { groups: frozen = [], elections = [], disconnected = [] } = failover ?? {};
+  const trials = [...frozen, ...disconnected.filter((trial) => !areTrialIssuesAccepted(trial, accepted))];
+  if (trials.some(({ lost }) => (lost ?? 0) > 0) && !accepted.includes(trialLossRiskName)) return 'lossy';
+  if (shownIssues.some((id) => !accepted.includes(id))) return 'deviates';
   // Expect writes to resume only in the trials that elect a new master. The trial with frozen slaves elects none.
   const replaced = [...elections, ...disconnected.filter((trial) => trial.lost !== null)];
   if (replaced.some(({ stoppedMs }) => stoppedMs === null)) return 'stalled';
-  if (exitCode === 2 || unfinishedParts(result).length > 0) return 'unfinished';
-  if (shownIssues.some((id) => !accepted.includes(id))) return 'deviates';
-  const trials = [...frozen, ...disconnected.filter((trial) => !areTrialIssuesAccepted(trial, accepted))];
-  return trials.some(({ lost }) => lost !== 0) ? 'lossy' : 'passed';
+  return (result.evidence?.unproved ?? []).length + unfinishedParts(result).length > 0 ? 'unfinished' : 'passed';
 }
 
 /** Whether every step was run, the rollback was run if one is possible, and all required checks had evidence. */

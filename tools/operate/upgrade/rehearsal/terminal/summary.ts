@@ -82,6 +82,7 @@ export function rehearsalCommandResult(closing: RehearsalResultInput): CommandRe
       ...conclusion.changes.map((change) => `- ${change}`),
       procedureLine(runbook.procedure, parts === null),
       ...mistakeLines(script),
+      ...runbook.dangers.map(displayText),
       ...findings,
       ...window,
       ...rollbackRiskSummary(runbook.backWarnings),
@@ -91,20 +92,22 @@ export function rehearsalCommandResult(closing: RehearsalResultInput): CommandRe
     next: nextStep(closing),
     files: {
       [t`Runbook`]: path.join(folder, 'runbook.html'),
-      [t`Maintenance window`]: path.join(folder, 'window.html'),
+      ...(conclusion.hasWindow && { [t`Maintenance window`]: path.join(folder, 'window.html') }),
       ...(parts !== null && conclusion.kind !== 'go ahead' && { [t`Server logs`]: path.join(folder, 'server-logs') }),
     },
   };
 }
 
 function nextStep({
-  runbook: { conclusion, procedure, ownServer },
+  runbook: { conclusion, procedure, ownServer, dangers, mistakes },
   parts,
   folder,
   argv,
   offer,
 }: RehearsalResultInput): NextStep {
-  if (conclusion.kind === 'do not' && (procedure === 'works' || procedure === 'unknown'))
+  const isHarmful = dangers.length + mistakes.length > 0;
+  if (isHarmful && conclusion.kind === 'do not') return [t`Correct the cause, which is above, and rehearse again.`];
+  if (conclusion.kind === 'do not' && (procedure !== 'fails' || offer.length > 0))
     return [
       offer.length > 0
         ? t`Choose another release or other settings, or accept a known issue with its entry above, and rehearse again.`

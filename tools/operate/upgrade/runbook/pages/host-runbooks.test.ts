@@ -40,7 +40,7 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   exposure: { knownLosses: [], asynchronousGroups: [], unflushedGroups: [] },
   stopsAllGroups: false,
   overview: [['Steps']],
-  conclusion: { kind: 'go ahead', text: '', changes: [] },
+  conclusion: { outcome: 'passed', kind: 'go ahead', hasWindow: true, text: '', changes: [] },
   dangers: [],
   risks: [],
   addedIssues: [],

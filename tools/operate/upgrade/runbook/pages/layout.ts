@@ -24,6 +24,8 @@ export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
  * @param windowFile the file name of the page that has the steps of the maintenance window
  */
 export function mainLayoutOf(runbook: Runbook, windowFile: string): RunbookBlock[] {
+  if (!runbook.conclusion.hasWindow)
+    return [...beforeWindow(runbook), ...chapterBlocks('verification', t`Verification`, findings(runbook))];
   const link: RunbookBlock = { kind: 'link', file: windowFile, text: t`The steps, their checks and their rollback` };
   return [
     ...beforeWindow(runbook),
@@ -79,6 +81,7 @@ function verdict(runbook: Runbook): RunbookBlock[] {
   return [
     paragraph(conclusion.text, { tone: 'verdict' }),
     ...list(conclusion.changes),
+    ...(conclusion.hasWindow ? [] : [paragraph(t`This runbook has no maintenance window, and follow refuses it.`)]),
     paragraph(procedureLine(runbook.procedure, answer === undefined), { tone: 'verdict' }),
     ...(answer === undefined ? [dryRunScope()] : scope).map((text) => paragraph(text)),
     ...[...runbook.mistakes, ...dangers].map((text) => paragraph(text, { tone: 'warning' })),

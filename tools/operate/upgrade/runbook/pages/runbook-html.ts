@@ -76,13 +76,10 @@ export function renderRunbookHtml(runbook: Runbook): string {
 
 /** Renders the runbook's main page and its maintenance window page as HTML, keyed by file name. */
 export function renderHtmlFiles(runbook: Runbook): Map<string, string> {
-  return new Map([
-    ['runbook.html', pageOf(runbook, 'main', mainLayoutOf(runbook, 'window.html'))],
-    [
-      'window.html',
-      pageOf(runbook, 'window', windowLayoutOf(runbook, [verificationLink('runbook.html#verification')])),
-    ],
-  ]);
+  const files = new Map([['runbook.html', pageOf(runbook, 'main', mainLayoutOf(runbook, 'window.html'))]]);
+  if (!runbook.conclusion.hasWindow) return files;
+  const window = windowLayoutOf(runbook, [verificationLink('runbook.html#verification')]);
+  return files.set('window.html', pageOf(runbook, 'window', window));
 }
 
 function pageOf(runbook: Runbook, name: string, blocks: readonly RunbookBlock[]): string {

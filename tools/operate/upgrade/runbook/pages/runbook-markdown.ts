@@ -13,10 +13,8 @@ export function renderMarkdown(runbook: Runbook): string {
  * Appendices get separate files, because a plain text file cannot collapse them.
  */
 export function renderMarkdownFiles(runbook: Runbook): Map<string, string> {
-  const pages = new Map([
-    ['runbook.md', mainLayoutOf(runbook, 'window.md')],
-    ['window.md', windowLayoutOf(runbook, [verificationLink('runbook.md')])],
-  ]);
+  const pages = new Map([['runbook.md', mainLayoutOf(runbook, 'window.md')]]);
+  if (runbook.conclusion.hasWindow) pages.set('window.md', windowLayoutOf(runbook, [verificationLink('runbook.md')]));
   const files = new Map<string, string>();
   for (const [file, blocks] of pages) {
     const linked = blocks.map(

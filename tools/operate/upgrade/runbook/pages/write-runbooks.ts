@@ -9,6 +9,7 @@ import { renderRunbookHtml, renderHtmlFiles } from './runbook-html.ts';
 export function writeRunbooks(runbook: Runbook, folder: string): void {
   for (const [name, text] of [...renderMarkdownFiles(runbook), ...renderHtmlFiles(runbook)])
     writeFileSync(path.join(folder, name), text);
+  if (!runbook.conclusion.hasWindow) return;
   const hosts = hostsWithSteps(runbook);
   const hostsFolder = path.join(folder, 'hosts');
   if (hosts.length > 0) mkdirSync(hostsFolder, { recursive: true });

@@ -22,14 +22,14 @@ const restart = (release: string) => ({ from: release, to: release, plan: 'rolli
 test('a restart must not begin if its own failover triggers an issue that another release fixes', async () => {
   assert.match(
     await runbookOf({ ...elected(), ...proxy }, restart('5.3.3')),
-    /Do not begin yet: Step 5 replaces a master on 5\.3\.3\. .*message type/,
+    /Do not begin yet: Step 7 replaces a master on 5\.3\.3\. .*message type/,
   );
-  assert.match(await runbookOf(elected(), restart('5.5.0')), /Do not begin yet: Step 5 .*consumer offsets/);
+  assert.match(await runbookOf(elected(), restart('5.5.0')), /Do not begin yet: Step 7 .*consumer offsets/);
 });
 
 test('an issue that the files cannot show, or that no release fixes, is an open decision', async () => {
-  assert.match(await runbookOf(elected(), restart('5.3.3')), /^- Step 5 .*Do not begin if a topic has a message type/m);
-  assert.match(await runbookOf(elected('enableLmq=true\n'), restart('5.5.1')), /^- Step 5 .*light message queues/m);
+  assert.match(await runbookOf(elected(), restart('5.3.3')), /^- Step 7 .*Do not begin if a topic has a message type/m);
+  assert.match(await runbookOf(elected('enableLmq=true\n'), restart('5.5.1')), /^- Step 7 .*light message queues/m);
 });
 
 test('an upgrade to the fix warns only that its rollback elects a replica without it', async () => {

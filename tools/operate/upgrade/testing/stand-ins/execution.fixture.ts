@@ -98,10 +98,14 @@ async function printRunbook(folder: string, { asked, releases }: UpgradeToExecut
   const [from, to] = releases ?? ['reference:old', 'reference:new'];
   const options = ['--from', from, '--to', to, '--dry-run', '--name', path.basename(printed)];
   const args = ['--disable-warning=ExperimentalWarning', 'tools/cli/rehearse.ts', ...asked, ...options];
-  await execa(process.execPath, args, {
+  const { exitCode, all } = await execa(process.execPath, args, {
     cwd: projectRoot,
+    reject: false,
+    all: true,
     env: { INIT_CWD: folder, SWITCHLAB_OUTPUT: path.dirname(printed) },
   });
+  // Exit code 2 means that decisions are open.
+  assert.ok(exitCode === 0 || exitCode === 2, all);
   return printed;
 }
 
