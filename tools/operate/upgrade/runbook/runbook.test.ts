@@ -199,3 +199,8 @@ test('a sentence that introduces commands is followed by them on the page, also 
   );
   assert.match(page, /Repeat them until .*:\n```sh\n.*brokerStatus.*\n.*brokerStatus/);
 });
+
+test('the final check tells the doctor the release, which standalone controllers do not report', async () => {
+  const { written } = await dryRunOf(nightSite(), { from: '4.9.7', to: '5.5.1' });
+  assert.match(String(written.get('runbook.md')), /doctor .*--live \S+ --version 5\.5\.1$/m);
+});

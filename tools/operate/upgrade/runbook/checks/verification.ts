@@ -2,13 +2,16 @@ import { t } from '../../../../base/text/language.ts';
 import { command, type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { confLinesAfterPlan, type PlannedFiles } from '../../plan/new-files.ts';
 import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import type { UpgradeInput } from '../../plan/fit.ts';
 import { hasInternalName } from '../../platforms/containers.ts';
 import { isSettingTrue } from '../../../../base/input/settings-file.ts';
 import { isUpgraded, stepsOnMember, runsAtEnd } from '../../plan/steps-on.ts';
 import { switchlabCommandPrefix } from '../../../../base/text/own-command.ts';
 import type { TaskSection } from '../../platforms/platform.ts';
 
-export function verificationSections(files: PlannedFiles): TaskSection[] {
+type Files = PlannedFiles & Pick<UpgradeInput, 'to'>;
+
+export function verificationSections(files: Files): TaskSection[] {
   const namesrvs = files.members[0]?.labels.namesrvs ?? '';
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   const where = servers.some(hasInternalName)
@@ -16,12 +19,22 @@ export function verificationSections(files: PlannedFiles): TaskSection[] {
     : t`From a host that has Switchlab and can reach the servers`;
   const doctor = [
     textPart(t`${where}, run this command. If it reports errors, check whether the upgrade caused them:`),
-    command(null, [...switchlabCommandPrefix('doctor'), '--live', namesrvs], { readOnly: true }),
+    command(null, [...switchlabCommandPrefix('doctor'), '--live', namesrvs, ...versionOption(files)], {
+      readOnly: true,
+    }),
   ];
   return [
     { title: t`Check the running cluster`, hand: [{ host: null, parts: doctor }] },
     { title: t`Optional: try a failover`, hand: trialFailover(files) },
   ];
+}
+
+/** Apache's standalone controllers do not report their release, so the doctor is told it if all servers have the same. */
+function versionOption({ members, script, to }: Files): string[] {
+  const running = members.filter((member) => runsAtEnd(script, member));
+  const isUniform = running.every((member) => script.at(-1)?.states.after(member).target.rocketmq === to.rocketmq);
+  const hasController = running.some(({ role }) => role === 'controller');
+  return hasController && isUniform && !to.isReference && to.rocketmq !== null ? ['--version', to.rocketmq] : [];
 }
 
 /**
