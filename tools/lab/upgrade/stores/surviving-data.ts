@@ -22,7 +22,6 @@ const tableOfEntry: Readonly<Record<MetadataEntryName, StorePart>> = {
   typedTopic: 'topics',
   deletedTopic: 'topics',
   group: 'consumer groups',
-  permission: 'consumer groups',
   deleted: 'consumer groups',
   offset: 'consumer offsets',
 };
