@@ -34,6 +34,8 @@ export const commandLines = {
     'conformance',
     '--cluster',
     fixture('pair.yaml'),
+    '--target',
+    'reference',
     '--profile',
     'compressed',
     '--without',
