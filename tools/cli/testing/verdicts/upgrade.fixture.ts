@@ -125,7 +125,7 @@ export const upgradeCases: readonly VerdictCase[] = [
     isSlow: true,
     async run(folder) {
       const master = path.join(folder, 'broker-a-0.conf');
-      writeFileSync(master, readFileSync(pairWithController[0]!, 'utf8').replace('=SYNC_MASTER', '=ASYNC_MASTER'));
+      writeFileSync(master, readFileSync(pairWithController[0]!, 'utf8').replaceAll(/\bSYNC_MASTER/g, 'ASYNC_MASTER'));
       const args = [master, ...pairWithController.slice(1), '--plan', 'master-slave-aligned', '--no-way-back'];
       return await rehearsal(folder, [...args, '--configure', 'allAckInSyncStateSet=false']);
     },
