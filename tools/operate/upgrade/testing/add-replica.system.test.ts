@@ -76,7 +76,9 @@ test('the copy accepts a link to an empty folder, and never overwrites a log', a
   const at = (name: string) => path.join(folder.path, name);
   for (const name of ['store', 'disk']) mkdirSync(at(name));
   symlinkSync(at('disk'), at('store/commitlog'));
-  const beforeCopy = /^mkdir[^]*?(?= &&\nrsync)/m.exec(await runbookWith({}, { storePathRootDir: at('store') }))![0];
+  // A runbook refuses a store in a temporary folder, so put that path into its commands afterwards.
+  const [printed] = /^mkdir[^]*?(?= &&\nrsync)/m.exec(await runbookWith({}, { storePathRootDir: '/placeholder' }))!;
+  const beforeCopy = printed.replaceAll('/placeholder', at('store'));
   await execa('sh', ['-c', beforeCopy]);
   writeFiles(at('disk'), { ['0'.repeat(20)]: 'data' });
   await assert.rejects(execa('sh', ['-c', beforeCopy]));
