@@ -2545,6 +2545,8 @@
   "请让消费者读完其中的消息，并在那里挂载 PVC，不要使用这样的 subPathExpr。"
 "the steps scale down a StatefulSet with whenScaled: Delete, which deletes the volume claim with this data":
   "各步骤会缩容带有 whenScaled: Delete 的 StatefulSet，从而删除存有这些数据的 PVC"
+"Before step 1: {0} {1}":
+  "第 1 步之前：{0}{1}"
 "Set whenScaled to Retain and apply the manifest first, as the preparation shows.":
   "请按准备工作所示，先把 whenScaled 设为 Retain 并应用清单。"
 "Mount a persistent volume there.":

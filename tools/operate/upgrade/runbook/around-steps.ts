@@ -29,6 +29,7 @@ import { portCheckInstructions } from './warnings/open-ports.ts';
 import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
 import { type PlannedGuaranteeChange, plannedGuaranteeChanges } from '../guarantees/planned-changes.ts';
 import { earlySwitchDecisions } from './warnings/early-switches.ts';
+import { deletedClaimDecisions } from './warnings/lost-volumes.ts';
 import { busySlaveDecisions } from './warnings/busy-slaves.ts';
 import { unprovenSettingDecisions } from '../plan/unproven-settings.ts';
 import { verificationSections } from './checks/verification.ts';
@@ -133,6 +134,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...busySlaveDecisions(files),
     ...unprovenSettingDecisions(files),
     ...named('early-switch', earlySwitchDecisions(files)),
+    ...named('deleted-claims', deletedClaimDecisions(files)),
     ...named('stores', storeQuestions(files)),
     ...named('old-release', oldReleaseDecisions(files)),
     ...named('placeholders', unknownPlaceholderDecisions(script)),

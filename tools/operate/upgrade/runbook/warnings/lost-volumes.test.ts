@@ -92,19 +92,20 @@ test("a pod's store is safe only on a volume claim that outlives the pod", async
     [inFolderOf('metadata.name'), null],
     [inFolderOf('metadata.uid'), /named after its pod/],
     [policy('whenDeleted: Delete'), null],
-    [policy('whenScaled: Delete'), /whenScaled: Delete.*: broker-a-0 \(\/data\/store\), broker-a-s-0 /],
+    [policy('whenScaled: Delete'), null],
   ]);
 });
 
 test('volume claims are retained in the preparation if the steps scale down, but not if they only delete pods', async () => {
-  const { preparation } = await runbookForFiles(policy('whenScaled: Delete'));
+  const { preparation, runbook } = await runbookForFiles(policy('whenScaled: Delete'));
+  assert.match(runbook.decisions.join('\n'), /whenScaled: Delete.*: broker-a-0 \(\/data\/store\), broker-a-s-0 /);
   assert.equal(editsAmong(preparation).filter((line) => line.endsWith('Policy: { whenScaled: Retain }')).length, 3);
   assert.ok(commandsAmong(preparation).includes('kubectl apply -f mq.yaml'));
   const elected = policy('whenScaled: Delete', controllerModeFiles());
   const oneByOne = await runbookForFiles(elected, { plan: 'elected-roles', from: '5.1.4' });
-  assert.doesNotMatch(oneByOne.runbook.dangers.join('\n'), /whenScaled/);
+  assert.doesNotMatch(oneByOne.runbook.decisions.join('\n'), /whenScaled/);
   const together = await runbookForFiles(elected, { plan: 'controller-mode-from-5.1.0-aligned', from: '5.1.0' });
-  assert.match(together.runbook.dangers.join('\n'), /whenScaled: Delete/);
+  assert.match(together.runbook.decisions.join('\n'), /whenScaled: Delete/);
 });
 
 test('an operator-managed broker on a hostPath volume must be pinned to a node', async () => {

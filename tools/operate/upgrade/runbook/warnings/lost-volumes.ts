@@ -58,13 +58,20 @@ const losses = () =>
 
 type Loss = keyof ReturnType<typeof losses>;
 
-export function volumeLossDangers(files: PlannedFiles): string[] {
+export const volumeLossDangers = (files: PlannedFiles): string[] =>
+  lossTexts(files, (loss) => loss !== 'claim deleted');
+
+/** A deleted claim is no reason to refuse the runbook, because its preparation prevents that. */
+export const deletedClaimDecisions = (files: PlannedFiles): string[] =>
+  lossTexts(files, (loss) => loss === 'claim deleted');
+
+function lossTexts(files: PlannedFiles, isWanted: (loss: Loss) => boolean): string[] {
   const found = storeOwnersIn(files).flatMap((keeper) => {
     if (keeper.server.container === null) return [];
     const isSwitched = isUpgraded(files.script, keeper.member);
     const lost = dataPlaces(keeper).flatMap(({ folder, mount }) => {
       const loss = lossOf(folder, mount, keeper, isSwitched);
-      return loss === null ? [] : [{ folder, loss, keeper, ...homeDoubts(folder, keeper) }];
+      return loss === null || !isWanted(loss) ? [] : [{ folder, loss, keeper, ...homeDoubts(folder, keeper) }];
     });
     return [...Map.groupBy(lost, ({ loss }) => loss).values()].map(([first]) => first!);
   });
@@ -80,6 +87,7 @@ export function volumeLossDangers(files: PlannedFiles): string[] {
     const danger = `${losses()[loss][0]}: ${places}.${unseen === '' ? '' : ` ${doubt}`}`;
     const remedy =
       keeper.member.joins && loss !== 'claim deleted' ? t`Mount a persistent volume there.` : losses()[loss][1];
+    if (!isGuess && loss === 'claim deleted') return t`Before step 1: ${danger} ${remedy}`;
     return isGuess
       ? t`Assuming that the image has the home folder of apache/rocketmq, ${danger} Run "echo $HOME" in the container. Only if it prints /home/rocketmq: ${remedy}`
       : t`Do not begin yet: ${danger} ${remedy}`;
