@@ -61,7 +61,8 @@ export interface SendTarget {
 
 /**
  * Converts a send response to an outcome. A success without a message id, queue id or offset counts as
- * `unknown`.\n@param waitedMs the time between the request and the response
+ * `unknown`.
+ * @param waitedMs the time between the request and the response
  */
 export function outcomeOfResponse(target: SendTarget, answer: RemotingCommand, waitedMs: number): SendOutcome {
   const kind = kindByCode[answer.code];

@@ -170,8 +170,8 @@ export const segmentEndResult = 0;
 
 /**
  * Returns the size of the record at `at`, checking only its size and magic fields.
- * @param available the number of bytes available from `at`\n@returns the size, or `segmentEndResult`,
- * `invalidRecordSize` or `incompleteRecordResult`
+ * @param available the number of bytes available from `at`
+ * @returns the size, or `segmentEndResult`, `invalidRecordSize` or `incompleteRecordResult`
  */
 export function recordSizeAt(view: DataView, at: number, available: number): number {
   if (available < blankMarkerBytes) return incompleteRecordResult;

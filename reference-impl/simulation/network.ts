@@ -74,8 +74,9 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Returns a remoting client that sends requests from the endpoint `from`.\n@param repeats whether the network may
-   * duplicate requests. Replicas and controllers tolerate duplicates, but applications rely on TCP not producing any.
+   * Returns a remoting client that sends requests from the endpoint `from`.
+   * @param repeats whether the network may duplicate requests. Replicas and controllers tolerate duplicates, but
+   * applications rely on TCP not producing any.
    */
   client(from: SimulatedEndpoint, repeats = true): SimulatedClient {
     return {

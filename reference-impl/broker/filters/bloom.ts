@@ -7,8 +7,8 @@ export interface BloomFilter {
 
 /**
  * Creates the Bloom filter for these settings.
- * @param errorRate the false positive rate in percent (`maxErrorRateOfBloomFilter`)\n@param groups the expected number
- * of consumer groups with a filter (`expectConsumerNumUseFilter`)
+ * @param errorRate the false positive rate in percent (`maxErrorRateOfBloomFilter`)
+ * @param groups the expected number of consumer groups with a filter (`expectConsumerNumUseFilter`)
  */
 export function createBloomFilter(errorRate: number, groups: number): BloomFilter {
   const hashes = Math.ceil(Math.log2(100 / errorRate));

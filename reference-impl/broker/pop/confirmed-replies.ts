@@ -38,8 +38,8 @@ export class ConfirmedReplies {
   }
 
   /**
-   * Holds a response until the log is safely stored and replicated up to `endOffset`.\n@param endOffset the end of the
-   * last record that the response depends on
+   * Holds a response until the log is safely stored and replicated up to `endOffset`.
+   * @param endOffset the end of the last record that the response depends on
    * @param otherwise the response to send on timeout, or if this broker stops being the master
    */
   wait(endOffset: number, answer: ResponseInit, otherwise: ResponseInit, reply: (answer: ResponseInit) => void): void {

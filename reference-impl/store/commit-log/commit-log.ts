@@ -89,7 +89,8 @@ export class CommitLog {
 
   /**
    * Appends one record in memory, starting a new segment if necessary. Afterwards the record starts at
-   * `maxOffset - size`.\n@returns the record's size, `propertiesTooLongResult` or `recordTooLongResult`
+   * `maxOffset - size`.
+   * @returns the record's size, `propertiesTooLongResult` or `recordTooLongResult`
    */
   append(message: MessageToStore, topic: Uint8Array, magic: number, queueOffset: number, nowMs: number): number {
     const { framing } = this;
@@ -159,8 +160,8 @@ export class CommitLog {
 
   /**
    * Appends a batch of records to a log without DLedger framing. Either all records are appended, in the same segment,
-   * or none is. Afterwards the last record ends at `maxOffset`.\n@returns the record sizes, `propertiesTooLongResult`
-   * or `recordTooLongResult`
+   * or none is. Afterwards the last record ends at `maxOffset`.
+   * @returns the record sizes, `propertiesTooLongResult` or `recordTooLongResult`
    */
   appendAll(
     messages: readonly MessageToStore[],

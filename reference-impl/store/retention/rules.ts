@@ -86,7 +86,8 @@ export function sharedDiskStates(
 
 /**
  * Returns true if a cleanup pass should delete anything now. In release 4.9, a disk with `isNearlyFull` triggers
- * deletion only if it also has `isTight`.\n@param isAsked whether an admin tool requested the deletion
+ * deletion only if it also has `isTight`.
+ * @param isAsked whether an admin tool requested the deletion
  */
 export function isRetentionDue(
   release: Release,

@@ -34,8 +34,9 @@ interface Secured<P> {
 
 /**
  * Completes the access control settings of brokers: an account for the lab, the brokers' own credentials, and the
- * providers that they need to start. Explicit settings take precedence. Throws `SetupError`.\n@param everywhere if
- * true, access control is enabled on every broker, not only on those whose configuration enables it
+ * providers that they need to start. Explicit settings take precedence. Throws `SetupError`.
+ * @param everywhere if true, access control is enabled on every broker, not only on those whose configuration enables
+ * it
  * @param later other targets that the brokers may run later
  */
 export function withAccessControl<P extends Planned>(

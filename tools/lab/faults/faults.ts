@@ -186,8 +186,8 @@ export async function clearAllFaults(server: FaultyServer): Promise<void> {
 }
 
 /**
- * Checks that a string is a fault name and returns it. Otherwise throws `SetupError`.\n@param offered the fault names
- * to suggest in the error message
+ * Checks that a string is a fault name and returns it. Otherwise throws `SetupError`.
+ * @param offered the fault names to suggest in the error message
  */
 export function parseFaultName(name: string, offered: readonly FaultName[] = faultNames): FaultName {
   const found = allFaultNames.find((faultName) => faultName === name);

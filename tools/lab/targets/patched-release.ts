@@ -33,7 +33,8 @@ export function patchesFor({ name }: Target, fixes: readonly string[]): SourcePa
 
 /**
  * Builds the release with the source patches for these fixes, and returns the folder of the build. Throws
- * `SetupError`.\n@param target the unpatched release, which must already be prepared
+ * `SetupError`.
+ * @param target the unpatched release, which must already be prepared
  */
 export async function buildPatchedRelease(target: Target, fixes: readonly string[]): Promise<string> {
   return await buildWithPatches(target.jars!, patchesFor(target, fixes));

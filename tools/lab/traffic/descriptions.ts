@@ -15,8 +15,8 @@ export function describeSends(rows: readonly SendAttempt[]): string {
 }
 
 /**
- * Returns a function that describes a list of message keys, for example as `it lacked 2 messages (a, b)`.\n@param verb
- * the words before the count
+ * Returns a function that describes a list of message keys, for example as `it lacked 2 messages (a, b)`.
+ * @param verb the words before the count
  */
 export function describeKeys(verb: string): (keys: readonly string[]) => string {
   return (keys) => `${verb} ${keys.length} ${keys.length === 1 ? 'message' : 'messages'} (${listText(keys)})`;

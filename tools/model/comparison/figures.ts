@@ -35,7 +35,8 @@ export function countOutageEvents(all: readonly OutageOutcome[]): OutageEventCou
 
 /**
  * Returns the range of outage durations in seconds, such as `20–42`. An outage that did not end is shown as
- * `∞`.\n@param all the events, of which there must be at least one
+ * `∞`.
+ * @param all the events, of which there must be at least one
  */
 export function outageDurationRange(all: readonly OutageOutcome[], kind: (typeof interruptionKinds)[number]): string {
   const seconds = all.map(({ stopMs }) => Math.round((stopMs[kind] ?? Infinity) / 1000));

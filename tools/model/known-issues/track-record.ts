@@ -38,8 +38,8 @@ export function proofRunsOf(issue: Issue, runs = recordedRuns()): ProofRun[] {
 }
 
 /**
- * Returns the outcome of one run of the scenario that should reproduce the issue `id`.\n@param results one result for
- * each row of the scenario's examples
+ * Returns the outcome of one run of the scenario that should reproduce the issue `id`.
+ * @param results one result for each row of the scenario's examples
  */
 export function proofOutcomeOf(id: string, results: readonly RecordedResult[]): ProofOutcome {
   if (results.some((result) => showsIssue(result, id))) return 'reproduced';

@@ -36,8 +36,8 @@ export interface CarriedOverState {
 export const consumerOffsetTableNames = ['offsetTable', 'pullOffsetTable'] as const;
 
 /**
- * Reads the consumer offsets, delay offsets and expired queues of the store at `root`.\n@param queueEnds the queue ends
- * of the same store
+ * Reads the consumer offsets, delay offsets and expired queues of the store at `root`.
+ * @param queueEnds the queue ends of the same store
  * @param logBegin the log's first remaining offset
  */
 export function readCarriedOverState(root: string, queueEnds: readonly QueueEnd[], logBegin: number): CarriedOverState {

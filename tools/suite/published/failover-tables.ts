@@ -73,8 +73,8 @@ export function failoversByEventTable(line: Events): string[] {
 }
 
 /**
- * Returns a Markdown table with one row for each entry of `rows`.\n@param optional columns that are left out if no row
- * has anything to report in them
+ * Returns a Markdown table with one row for each entry of `rows`.
+ * @param optional columns that are left out if no row has anything to report in them
  */
 function tableOf(subject: string, rows: readonly (readonly [string, Events])[], optional: Columns): string[] {
   const used = Object.entries(optional).filter(([, cell]) =>

@@ -41,8 +41,8 @@ export function unrecordedIssues(shard: Shard | null): ProvableIssue[] {
 }
 
 /**
- * Returns the runs that test one known issue. Throws `SetupError`.\n@param asked `<id>` for an affected and a fixed
- * release, or `<id>@<release>` for one release
+ * Returns the runs that test one known issue. Throws `SetupError`.
+ * @param asked `<id>` for an affected and a fixed release, or `<id>@<release>` for one release
  */
 export async function planProofRuns(asked: string, isAvailable: ReleaseAvailabilityCheck): Promise<PlannedProofRun[]> {
   const [id, release] = asked.split('@') as [string, string?];

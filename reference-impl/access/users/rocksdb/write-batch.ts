@@ -36,8 +36,8 @@ export function readWriteBatch(batch: Buffer): RocksDbEntry[] {
 }
 
 /**
- * Encodes changes as one write batch, whose first entry gets the sequence number `sequence`.\n@param changes the new
- * values by key; null deletes the key
+ * Encodes changes as one write batch, whose first entry gets the sequence number `sequence`.
+ * @param changes the new values by key; null deletes the key
  */
 export function encodeWriteBatch(sequence: number, changes: ReadonlyMap<string, string | null>): Buffer {
   const head = Buffer.alloc(12);

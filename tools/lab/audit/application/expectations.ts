@@ -19,8 +19,8 @@ export class WrongResponse extends Error {
 }
 
 /**
- * Throws `WrongResponse` unless `seen` equals `expected`.\n@param what a noun phrase for the value, such as
- * `the offset of queue 2`
+ * Throws `WrongResponse` unless `seen` equals `expected`.
+ * @param what a noun phrase for the value, such as `the offset of queue 2`
  */
 export function expectEqual<Value>(id: string, what: string, seen: Value, expected: Value): void {
   if (isDeepStrictEqual(seen, expected)) return;

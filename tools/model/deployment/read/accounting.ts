@@ -38,8 +38,8 @@ const backupName =
   /\.[a-z]+(~|[._-](bak|bk|backup|copy|old|orig|origin(al)?|saved?|swp|rpm(save|new|orig)|dpkg-[a-z]+|\d+)[\d._-]*)$/i;
 
 /**
- * Classifies the files in `found` that were neither checked nor already reported in `listed`.\n@param found all files
- * that were given, directly or in a folder
+ * Classifies the files in `found` that were neither checked nor already reported in `listed`.
+ * @param found all files that were given, directly or in a folder
  */
 export function classifyRemainingFiles(
   found: readonly string[],

@@ -50,7 +50,8 @@ export function findLossTraces(
 
 /**
  * Returns the lines of the two marks that are derived from log truncations: `truncated` and
- * `truncation-undone`.\n@param ofLosses the lines that the timeline quotes as evidence that data was removed
+ * `truncation-undone`.
+ * @param ofLosses the lines that the timeline quotes as evidence that data was removed
  */
 function truncationMarks(facts: readonly LogEvent[], ofLosses: ReadonlySet<QuotedLine>): Record<string, TimedLine[]> {
   const ends = facts.filter(({ what }) => what === 'logEnds').sort(compare);

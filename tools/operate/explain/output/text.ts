@@ -33,8 +33,9 @@ const exceptionsMax = 20;
 const noticeMax = 90;
 
 /**
- * Formats the text report of `explain`.\n@param isVerbose adds the timeline, the harmless lines, and the known issues
- * that the input neither shows nor rules out
+ * Formats the text report of `explain`.
+ * @param isVerbose adds the timeline, the harmless lines, and the known issues that the input neither shows nor rules
+ * out
  */
 export function incidentText(
   incident: Incident,

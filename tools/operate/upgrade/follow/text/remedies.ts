@@ -33,7 +33,8 @@ const waysOut = () => t`follow --back prints the rollback; follow --done skips a
 
 /**
  * Returns advice for a blocking condition that waiting cannot resolve, or that has been unmet for
- * `adviceDelayMs`.\n@param resync the replicas that have stopped replicating
+ * `adviceDelayMs`.
+ * @param resync the replicas that have stopped replicating
  */
 export function remediesFor(
   blocking: readonly RequirementResult[],

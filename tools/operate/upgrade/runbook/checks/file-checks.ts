@@ -83,8 +83,8 @@ function embeddedSettingTest(key: string, isOn: boolean, within: string | null):
 }
 
 /**
- * Returns a test that lists a server's store and counts the matching paths in the awk variable `found`.\n@param pattern
- * an awk pattern for a path in the store
+ * Returns a test that lists a server's store and counts the matching paths in the awk variable `found`.
+ * @param pattern an awk pattern for a path in the store
  */
 function storeTest(member: SiteMember, pattern: string, passes: string, subject: CheckSubject): OutputTest | undefined {
   const listing = scriptInStoreCommand(member, 'find -L . -maxdepth 3 -name lost+found -prune -o -print', subject);
