@@ -15,7 +15,6 @@ import { periodicControllerRequests } from '../../tools/lab/assertions/controlle
 import { serverStates } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
 import { type FaultName, faultNames, faults, specialFaultNames } from '../../tools/lab/faults/faults.ts';
-import { formerParameterValues } from '../../tools/lab/settings/former-steps.ts';
 import { hostOrSiteExamples, hostOrSitePattern } from '../../tools/lab/trial/areas.ts';
 import { pluralVerb } from '../../tools/lab/trial/plural.ts';
 import {
@@ -29,28 +28,19 @@ import type { SiteShape } from '../../tools/lab/upgrade/scenarios/cluster-site.t
 import { stockClientNames } from '../../tools/lab/stock-clients/stock-client.ts';
 import { groupTopologies } from './groups.ts';
 
-const former = formerParameterValues();
-
-/**
- * Example values of each Cucumber parameter type, for the printed list of steps. Phrases from earlier versions of
- * Switchlab are not included.
- */
+/** Example values of each Cucumber parameter type, for the printed list of steps. */
 export const parameterExamples = new Map<string, readonly string[]>();
 
-/**
- * Defines a Cucumber parameter type that matches the keys of `words`, and yields their values. It also matches the
- * phrases that earlier versions of Switchlab used for those keys.
- */
+/** Defines a Cucumber parameter type that matches the keys of `words`, and yields their values. */
 function defineWords(name: string, words: Readonly<Record<string, unknown>>, shown = Object.keys(words)): void {
   parameterExamples.set(name, shown);
-  const formerly = Object.keys(former).filter((text) => !(text in words) && Object.hasOwn(words, former[text]!));
   // Match longer phrases first, because a shorter one may be a prefix of a longer one.
-  const texts = [...Object.keys(words), ...formerly].sort((a, b) => b.length - a.length);
+  const texts = Object.keys(words).sort((a, b) => b.length - a.length);
   const regexp = new RegExp(texts.map((text) => text.replaceAll(/[.()]/g, String.raw`\$&`)).join('|'));
   defineParameterType({
     name,
     regexp,
-    transformer: (text = '') => words[text in words ? text : former[text]!],
+    transformer: (text = '') => words[text],
   });
 }
 

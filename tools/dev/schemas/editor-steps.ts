@@ -10,9 +10,9 @@ export async function editorStepsText(): Promise<string> {
   const types = [...parameterPatternsOf(library)].map(
     ([name, pattern]) => `defineParameterType({ name: '${name}', regexp: ${new RegExp(pattern)} });`,
   );
-  const steps = [...stepDefinitionsById(library).values()]
-    .filter(({ former }) => !former)
-    .map(({ keyword, text, order }) => `${keyword}(\`${text}\`);${order === null ? '' : ` // ${order}`}`);
+  const steps = [...stepDefinitionsById(library).values()].map(
+    ({ keyword, text, order }) => `${keyword}(\`${text}\`);${order === null ? '' : ` // ${order}`}`,
+  );
   return [
     "// Switchlab's steps, for Cucumber's editor extension. Generated, and never run.",
     ...types,

@@ -32,7 +32,7 @@ export class KnownLosses {
   absorb(violations: readonly Violation[]): boolean {
     const added = violations.length === 0 ? [] : [{ atMs: Date.now(), details: violationFailure(violations) }];
     const failed = [...this.setAside, ...added]
-      .map(({ details }): FailedStep => ({ texts: [], details }))
+      .map(({ details }): FailedStep => ({ text: '', details }))
       .concat(this.failedStep ?? []);
     if (this.#issues.length === 0 || !failed.some(({ details }) => violationsInFailure(details).some(isLoss)))
       return false;

@@ -9,7 +9,6 @@ import { knownRegressions } from '../../suite/report/known-issues.ts';
 import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
 import { readRequirements } from '../../suite/report/scenarios/requirements.ts';
 import { issuesRemainingAfterFixes, knownIssues } from './known-issue.ts';
-import { allStepWordings } from '../../lab/settings/former-steps.ts';
 
 const families = readRequirements();
 
@@ -43,7 +42,7 @@ test('signatures refer to existing scenarios and steps, and no log pattern match
         const texts = scenariosWithId(reference).flatMap((scenario) => scenario.steps.map(({ text }) => text));
         for (const words of steps)
           assert.ok(
-            words === replacedSteps[reference] || texts.flatMap(allStepWordings).some((text) => text.includes(words)),
+            words === replacedSteps[reference] || texts.some((text) => text.includes(words)),
             `${id}: no step of ${reference} has "${words}"`,
           );
       }

@@ -14,7 +14,7 @@ import { failpoints } from '../../lab/faults/failpoint.ts';
 test('every step of a generated schedule matches exactly one step definition', async () => {
   // Called for its side effect: it provides the settings that the step definitions read when loaded.
   await listSteps();
-  const steps = [...stepDefinitionsById(await loadSteps()).values()].filter(({ former }) => !former);
+  const steps = [...stepDefinitionsById(await loadSteps()).values()];
   const scenarios = Array.from({ length: 1_000 }, (_, seed) =>
     scheduleAsScenario(
       generateSchedule(

@@ -1,7 +1,6 @@
 // Lists how two runs differ. The gate's comparison decides what is worse, with the first run as the baseline.
 import { SetupError } from '../../base/errors.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { isSameStep } from '../../lab/settings/former-steps.ts';
 import { matchesEarlierLoss, lossOf, lossText } from '../report/loss.ts';
 import { failedStep } from '../report/text/reason.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
@@ -173,7 +172,7 @@ function failureChange(scenario: string, a: ScenarioResult, b: ScenarioResult): 
   if (a.verdict !== b.verdict) return [];
   const at = stepOfFailure(a);
   const atNow = stepOfFailure(b);
-  if (isSameStep(at, atNow) && rulesOf(a) === rulesOf(b)) return [];
+  if (at === atNow && rulesOf(a) === rulesOf(b)) return [];
   const text = (result: ScenarioResult, step: string) =>
     [step === '' ? '' : `at "${step}"`, rulesOf(result)].filter((part) => part !== '').join(', ');
   return [{ scenario, what: a.verdict, from: text(a, at), to: text(b, atNow) }];

@@ -1,6 +1,5 @@
 import { attributeFailuresToIssues } from '../../lab/judge/credit/credit.ts';
 import type { ProcessEvidence } from '../../lab/judge/credit/issue-evidence.ts';
-import { allStepWordings } from '../../lab/settings/former-steps.ts';
 import type { KnownIssue } from '../../model/known-issues/known-issue.ts';
 import { failedSteps } from './decide.ts';
 import { failureDetailsOfStep } from './failure-details.ts';
@@ -14,7 +13,7 @@ export function explainingIssuesByStep(
   processes: readonly ProcessEvidence[],
 ): Map<StepResult, KnownIssueExplanation> {
   const steps = failedSteps(scenario.steps);
-  const failed = steps.map((step) => ({ texts: allStepWordings(step.text), details: failureDetailsOfStep(step) }));
+  const failed = steps.map((step) => ({ text: step.text, details: failureDetailsOfStep(step) }));
   const credits = attributeFailuresToIssues(
     { id: scenario.id, failed, wasOverloaded: wasOverloaded(scenario) },
     issues,

@@ -19,8 +19,8 @@ interface Candidate {
 }
 
 export interface FailedStep {
-  /** The step's text, its former texts, and the texts of the steps that replace it. Empty for the final audit. */
-  readonly texts: readonly string[];
+  /** The step's text. Empty for the final audit. */
+  readonly text: string;
   readonly details: FailureDetails;
 }
 
@@ -79,7 +79,7 @@ function matches(
   return (
     shown.failure.some((signature) => matchesFailurePart(signature, part)) &&
     (shown.scenarios === undefined || isScenarioInSymptom(shown, scenario)) &&
-    (shown.steps === undefined || shown.steps.some((words) => step.texts.some((text) => text.includes(words)))) &&
+    (shown.steps === undefined || shown.steps.some((words) => step.text.includes(words))) &&
     hasIssueSettings({ ...issue, hits }, part, processes) &&
     (shown.delivered === undefined || wasDeliveredInLogPeriod(shown.delivered, part, processes)) &&
     (shown.log === undefined || isIssueLineLogged(shown.log, part, processes))

@@ -242,7 +242,7 @@ function issuesExplaining(violations: readonly Violation[], brokers: Target, evi
   const candidates = knownIssues().filter(
     (issue) => issue.role === 'broker' && releaseMayHaveIssue(release, issue) && !brokers.patches?.includes(issue.id),
   );
-  const failed = [{ texts: [], details: violationFailure(violations) }];
+  const failed = [{ text: '', details: violationFailure(violations) }];
   const [credit] = attributeFailuresToIssues({ failed }, candidates, readProcessEvidence(evidenceFolder));
   return credit!.isComplete ? [...credit!.issues] : [];
 }

@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { replacementSteps } from '../../../lab/settings/former-steps.ts';
 import { mergeTraits, prerequisites, type StepTraits } from '../../../lab/settings/step-traits.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { PlacedStep } from '../selection/step-fit.ts';
@@ -37,8 +36,6 @@ export interface StepDefinitionInfo {
   readonly order: string | null;
   /** The step's traits that do not depend on its parameters. */
   readonly declared: StepTraits;
-  /** Whether this is a step text of an earlier version, kept for compatibility. */
-  readonly former: boolean;
   /** Whether a step in a feature file matches this definition. */
   readonly fits: (sentence: string) => boolean;
 }
@@ -95,7 +92,6 @@ interface Definitions {
     readonly options: {
       readonly wrapperOptions?: {
         readonly declared?: StepTraits;
-        readonly former?: boolean;
         readonly traits?: (...parameters: unknown[]) => StepTraits;
       };
     };
@@ -108,9 +104,9 @@ export function stepDefinitionsById(library: ISupportCodeLibrary): Map<string, S
   return new Map(
     stepDefinitions.map((definition) => {
       const { id, keyword, pattern, uri, line, options } = definition;
-      const { declared = {}, former = false } = options.wrapperOptions ?? {};
+      const { declared = {} } = options.wrapperOptions ?? {};
       const fits = (sentence: string) => definition.expression.regexp.test(sentence);
-      return [id, { keyword, text: String(pattern), uri, line, order: orderText(declared), declared, former, fits }];
+      return [id, { keyword, text: String(pattern), uri, line, order: orderText(declared), declared, fits }];
     }),
   );
 }
@@ -129,27 +125,25 @@ export function stepsWithTraits(
 ): PlacedStep[] {
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   const featureFolder = path.dirname(path.resolve(projectRoot, uri));
-  const ofSentence = (text: string, table: readonly DataTable[]): Omit<PlacedStep, 'written' | 'line'>[] => {
+  const ofSentence = (text: string, table: readonly DataTable[]): Omit<PlacedStep, 'line'> => {
     const definition = stepDefinitions.find(({ expression }) => expression.regexp.test(text));
-    if (definition === undefined) return [{ text, whos: [], isUndefined: true }];
-    const { former = false, declared = {}, traits } = definition.options.wrapperOptions ?? {};
-    if (former) return replacementSteps(text).flatMap((current) => ofSentence(current, table));
+    if (definition === undefined) return { text, whos: [], isUndefined: true };
+    const { declared = {}, traits } = definition.options.wrapperOptions ?? {};
     // Skip extracting the parameters if no trait depends on them, as for most steps, because matching is slow.
-    if (traits === undefined && !String(definition.pattern).includes('{who}')) return [{ ...declared, text, whos: [] }];
+    if (traits === undefined && !String(definition.pattern).includes('{who}')) return { ...declared, text, whos: [] };
     const found = definition.expression.match(text)!;
     const parameters = found.map((argument) => argument.getValue(null));
     const whos = parameters.filter((_, i) => found[i]!.getParameterType().name === 'who') as string[];
     try {
-      return [{ ...mergeTraits(declared, traits?.(...parameters, ...table, featureFolder) ?? {}), text, whos }];
+      return { ...mergeTraits(declared, traits?.(...parameters, ...table, featureFolder) ?? {}), text, whos };
     } catch {
-      return [{ text, whos, isUndefined: true }]; // a missing or malformed table, which the step reports when it runs
+      return { text, whos, isUndefined: true }; // a missing or malformed table, which the step reports when it runs
     }
   };
-  return steps.flatMap(({ text, argument }, i) =>
-    ofSentence(text, argument?.dataTable ? [new DataTable(argument.dataTable)] : []).map((step) =>
-      Object.assign(step, { written: text, line: stepLines?.[i] }),
-    ),
-  );
+  return steps.map(({ text, argument }, i) => {
+    const table = argument?.dataTable ? [new DataTable(argument.dataTable)] : [];
+    return Object.assign(ofSentence(text, table), { line: stepLines?.[i] });
+  });
 }
 
 function orderText({ place, needs = [] }: StepTraits): string | null {

@@ -3,7 +3,6 @@ import { test } from 'node:test';
 import { smallerGroups } from '../../campaign/shrink.ts';
 import { serverStates } from '../../../lab/assertions/states.ts';
 import { faultNames, faults } from '../../../lab/faults/faults.ts';
-import { formerSteps, formerStepTexts, translateFormerStep } from '../../../lab/settings/former-steps.ts';
 import { roles } from '../../../lab/settings/role.ts';
 import { serverPhraseTexts } from '../../../lab/trial/who.ts';
 import { listSteps } from '../steps/step-list.ts';
@@ -15,42 +14,16 @@ import {
   stepDefinitionsById,
 } from '../runner/step-library.ts';
 import { selectScenarios } from './select-scenarios.ts';
-import { builtInStepSentences } from '../steps/sentences.ts';
 
 const listed = await listSteps();
 const steps = [...stepDefinitionsById(await loadSteps()).values()];
-const present = steps.filter(({ former }) => !former);
 
 function fitting(sentence: string, among: readonly StepDefinitionInfo[]): string[] {
   return among.filter(({ fits }) => fits(sentence)).map(({ text }) => text);
 }
 
-test('the bundled features use no deprecated step text', () => {
-  for (const sentence of builtInStepSentences())
-    assert.ok(
-      present.some(({ fits }) => fits(sentence)),
-      sentence,
-    );
-});
-
-test('each deprecated step text matches one definition, and expands to current steps', () => {
-  const values: Readonly<Record<string, string>> = {
-    '{int}': '2',
-    '{word}': 'broker',
-    '{string}': '"x"',
-    '{role}': 'broker',
-  };
-  for (const [former, now] of formerSteps()) {
-    const sentence = former.replaceAll(/\{\w+\}/g, (place) => values[place] ?? place);
-    if (sentence.includes('{')) {
-      for (const text of now) assert.ok(text.length > 0, former);
-      continue;
-    }
-    assert.deepEqual(fitting(sentence, steps), [former], sentence);
-    for (const played of translateFormerStep(former, sentence))
-      assert.equal(fitting(played, present).length, 1, `${former}: ${played}`);
-  }
-  assert.ok(formerStepTexts('no acknowledged message is lost').some((text) => text.includes('readable from the new')));
+test('no step uses a parameter type that is not defined', async () => {
+  assert.deepEqual(Reflect.get(await loadSteps(), 'undefinedParameterTypes'), []);
 });
 
 test('every server selector combines with every fault, and every state with the servers of its role', () => {

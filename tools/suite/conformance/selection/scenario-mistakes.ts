@@ -29,7 +29,7 @@ export function misplacedStepErrors(scenarios: readonly DescribedScenario[]): st
 }
 
 export function stepErrorText({ uri, line }: DescribedScenario, step: PlacedStep, text: string): string {
-  return `${featureLocationText({ uri, line: step.line ?? line })}: in the step "${step.written}": ${text}`;
+  return `${featureLocationText({ uri, line: step.line ?? line })}: in the step "${step.text}": ${text}`;
 }
 
 /**

@@ -16,14 +16,9 @@ import {
 import type { Topology } from '../../../lab/settings/topology.ts';
 import { parseServerPhrase } from '../../../lab/trial/who.ts';
 
-/**
- * A step of a scenario, with its traits. A step in the wording of an earlier version yields one `PlacedStep` for each
- * current step that replaces it.
- */
+/** A step of a scenario, with its traits. */
 export interface PlacedStep extends StepTraits {
   readonly text: string;
-  /** The text in the feature file. */
-  readonly written: string;
   readonly line: number | undefined;
   /** The values of the step's `{who}` parameters. */
   readonly whos: readonly string[];
@@ -91,7 +86,7 @@ function wrongPlace(step: PlacedStep, { start }: Situation): string | null {
   if (startsCluster(step))
     return start === undefined
       ? null
-      : `A scenario has one cluster, which "${start.written}" has started. Remove one of the two steps.`;
+      : `A scenario has one cluster, which "${start.text}" has started. Remove one of the two steps.`;
   const isUpgrade = start?.plan !== undefined;
   if (place === 'in an upgrade')
     return isUpgrade
@@ -109,7 +104,7 @@ function unmetRequirement(requirements: StepRequirements, { topology, given, end
   if (ofCluster !== null) return ofCluster;
   for (const need of requirements.needs ?? []) {
     const ender = endedBy.get(need);
-    if (ender !== undefined) return `"${ender.written}" has ended what this step needs. Add "And ${need}" before it.`;
+    if (ender !== undefined) return `"${ender.text}" has ended what this step needs. Add "And ${need}" before it.`;
     // If the topology could not be read, assume that it has any required setting.
     if (given.has(need) || (topology === undefined && need.includes('='))) continue;
     const otherwise =

@@ -45,9 +45,9 @@ export function withOneController(mode: GroupMode): Topology {
 /** Whether `--dry-run` accepts the cell once earlier steps have met its prerequisites. */
 export function isAccepted(who: string, state: string, mode: GroupMode): boolean {
   const text = `${who} ${state}`;
-  const step: PlacedStep = { ...stateTraits(who, state), text, written: text, line: 2, whos: [who] };
+  const step: PlacedStep = { ...stateTraits(who, state), text, line: 2, whos: [who] };
   const gives = [...(step.needs ?? []), ...(parseServerPhrase(who).needs ?? [])];
-  const start: PlacedStep = { topology: [], gives, text: 'a start', written: 'a start', line: 1, whos: [] };
+  const start: PlacedStep = { topology: [], gives, text: 'a start', line: 1, whos: [] };
   return findMisplacedSteps([start, step], withSecondGroup(mode)).length === 0;
 }
 

@@ -51,7 +51,7 @@ export function loadStepsWithoutRun(): ReturnType<typeof loadSteps> {
 
 /** Lists all steps by topic. With `words`, only the steps whose text or parameter values contain all of them. */
 export async function listSteps(words = ''): Promise<ListedStep[]> {
-  const steps = [...stepDefinitionsById(await loadStepsWithoutRun()).values()].filter(({ former }) => !former);
+  const steps = [...stepDefinitionsById(await loadStepsWithoutRun()).values()];
   const places = await loadParameterValues();
   const sentences = builtInStepSentences();
   return steps

@@ -4,7 +4,7 @@ import { stepDefinitionsById } from '../runner/step-library.ts';
 import { loadStepsWithoutRun } from './step-list.ts';
 import { findStepRewording, readStepWordings } from './usual-wordings.ts';
 
-const steps = [...stepDefinitionsById(await loadStepsWithoutRun()).values()].filter(({ former }) => !former);
+const steps = [...stepDefinitionsById(await loadStepsWithoutRun()).values()];
 const isStep = (sentence: string) => steps.some(({ fits }) => fits(sentence));
 
 test('the example of each usual wording is reworded by its own row, to steps that exist', () => {

@@ -50,7 +50,7 @@ export async function findUnmatchedSteps(
   const sources = new Map<string, string>();
   const scenarios = new Set<string>();
   const documents: GherkinDocument[] = [];
-  const isCurrentStep = (text: string) => [...steps.values()].some(({ former, fits }) => !former && fits(text));
+  const isCurrentStep = (text: string) => [...steps.values()].some(({ fits }) => fits(text));
   const listen = (envelope: Envelope) => {
     also(envelope);
     const { source, gherkinDocument, pickle, testCase } = envelope;
@@ -91,12 +91,11 @@ export async function findUnmatchedSteps(
 }
 
 /**
- * Returns the candidates for a suggestion: the current steps, plus their uses in the built-in features, because a
+ * Returns the candidates for a suggestion: the steps, plus their uses in the built-in features, because a
  * mistyped step is closer to a text with values than to a pattern. The subject of `said` is also combined with every
  * fault and state.
  */
 function withSentences(steps: readonly StepDefinitionInfo[], said: string): StepDefinitionInfo[] {
-  const present = steps.filter(({ former }) => !former);
   const subjects = serverPhraseTexts.filter((who) => said.toLowerCase().startsWith(`${who.toLowerCase()} `));
   const predicates = [
     ...allFaultNames.map((name) => faults[name].what),
@@ -106,10 +105,10 @@ function withSentences(steps: readonly StepDefinitionInfo[], said: string): Step
     ...builtInStepSentences(),
     ...subjects.flatMap((who) => predicates.map((predicate) => `${who} ${predicate}`)),
   ];
-  const asWritten = present
+  const asWritten = steps
     .filter(({ text }) => /\{\w+\}/.test(text))
     .flatMap((step) => sentences.filter(step.fits).map((text) => Object.assign({}, step, { text })));
-  return present.concat(asWritten);
+  return steps.concat(asWritten);
 }
 
 /**

@@ -1,4 +1,4 @@
-# Maps the step texts of earlier versions to current steps, so that features written with them keep working.
+# Maps the step texts of earlier versions to current steps, for the migrations of stored runs. Add nothing for a step that no stored run needs.
 # values: an earlier parameter value for {…} and its current wording. steps: an earlier step text and the current step that
 # replaces it, or a list of steps in order.
 values:
