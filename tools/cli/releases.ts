@@ -153,10 +153,7 @@ function nextStep(advice: Answer, input: string | null): NextStep {
   ];
 }
 
-/**
- * Returns the JSON for those configurations of the comparison that have notes. Switchlab recommends none over another,
- * so each lists all the others in `notSeparatedFrom`.
- */
+/** Returns the JSON for those configurations of the comparison that have notes. */
 function choicesJson() {
   const notesById = configurationNotes();
   const ids = configurationNames.filter((id) => id in notesById);
@@ -171,7 +168,6 @@ function choicesJson() {
       trial,
       simulated: countOutageEvents(currentEvents(id, 'simulated')),
       real: countOutageEvents(currentEvents(id, 'namespaces')),
-      notSeparatedFrom: ids.filter((other) => other !== id),
     };
   });
 }

@@ -153,7 +153,7 @@ test('without files, releases answers for pairs in controller mode, and says so'
 
 test('without arguments, releases prints the main hazard of each release, and its JSON keeps the measurements', async () => {
   const { choices } = JSON.parse(await printed('releases', '--json')) as { choices: Record<string, unknown>[] };
-  const fields = ['need', 'run', 'configuration', 'cost', 'risk', 'trial', 'simulated', 'real', 'notSeparatedFrom'];
+  const fields = ['need', 'run', 'configuration', 'cost', 'risk', 'trial', 'simulated', 'real'];
   assert.deepEqual(Object.keys(choices[0]!), fields);
   const { stdout } = await runInProcess('releases.ts', []);
   assert.match(stdout, /\nHazard +5\.5\.1[^]*\nResult: No release is known to be safe.*\nNot tested: .*\nNext: /);

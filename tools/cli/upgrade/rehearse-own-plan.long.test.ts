@@ -28,7 +28,7 @@ async function rehearsed(t: TestContext, ...steps: readonly object[]) {
       from: '4.9.7',
       to: '>=5.0.0',
       start,
-      stages: [stage],
+      steps: [stage],
     }),
   );
   const cluster = { plan, files: [0, 1].map((i) => `production-4.9/broker-a-${i}.conf`), stores: {} };
@@ -42,10 +42,10 @@ async function rehearsed(t: TestContext, ...steps: readonly object[]) {
 test('a rollback fails if it leaves the new release, or restores a file without a restart', async (t) => {
   const { wayBack, conclusion, all } = await rehearsed(
     t,
-    { do: 'stop' },
-    { do: { set: { maxMessageSize: 999_999 } }, rollback: { do: { restore: ['maxMessageSize'] }, hand: ['Undo it.'] } },
-    { do: { upgrade: 'to' } },
-    { do: 'start', after: ['serves', 'acknowledged'] },
+    { stop: 'it' },
+    { set: { maxMessageSize: 999_999 }, rollback: { restore: ['maxMessageSize'], hand: ['Undo it.'] } },
+    { upgrade: 'it' },
+    { start: 'it', after: ['serves', 'acknowledged'] },
   );
   assert.match(String(wayBack?.failure), /reference:new.*maxMessageSize/, all);
   assert.equal(conclusion, 'do not');

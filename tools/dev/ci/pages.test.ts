@@ -118,12 +118,3 @@ test('no file has a command that fetches a package or repository name that the p
     [],
   );
 });
-
-test('the pages that earlier versions name in their messages still exist', () => {
-  const printed =
-    'apache-results cluster doctor doctor-rules errors formats known-issues leave-dledger limits procedures targets track-record';
-  assert.deepEqual(
-    printed.split(' ').filter((name) => !isThere(`docs/${name}.md`)),
-    [],
-  );
-});

@@ -4,13 +4,11 @@ import type { FaultyServer } from '../faults/faulty-server.ts';
 import { withLock } from '../machine/lock.ts';
 import { signalProcessGroup } from '../machine/process-group.ts';
 import { SetupError } from '../../base/errors.ts';
-import { switchlabCommand } from '../../base/text/own-command.ts';
 import { awaitReady, killLocalProcess } from './await-ready.ts';
 import { launchDetached } from './launch.ts';
 import { stopProcesses, isStillAlive } from './stop-processes.ts';
 import {
   type ClusterName,
-  clusterNameOption,
   readLocalCluster,
   type LocalCluster,
   clusterFolder,
@@ -69,16 +67,7 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
       signalProcessGroup(process.pid, 'SIGCONT');
       return process;
     }
-    const { launch } = process;
-    if (launch === undefined) {
-      const again = ['down', 'up'].map(
-        (verb) => `\`${switchlabCommand('cluster', `${verb}${clusterNameOption(name)}`)}\``,
-      );
-      throw new SetupError(
-        `An older version of Switchlab started this cluster and did not record its start commands. Run ${again.join(', then ')}.`,
-      );
-    }
-    const again = { ...process, ...launchDetached({ ...process, launch }, name) };
+    const again = { ...process, ...launchDetached(process, name) };
     writeLocalCluster(name, {
       ...cluster,
       processes: cluster.processes.map((member) => (member === process ? again : member)),

@@ -31,8 +31,8 @@ export interface LocalProcess {
   /** How to check that the process is ready: by a request, or only by connecting. */
   readonly probe: 'answer' | 'connect';
   readonly servers: readonly LocalServer[];
-  /** The command for a restart. Absent in state files of early versions. */
-  readonly launch?: StoredLaunchCommand;
+  /** The command for a restart. */
+  readonly launch: StoredLaunchCommand;
   /** Null if the target file lets the server listen anywhere. Absent in state files of 0.10.0 and earlier. */
   readonly confinement?: Confinement | null;
 }

@@ -10,7 +10,6 @@ import { type MavenResult, mavenNetworkRemedy, requireMaven, runMaven } from './
 import { type Dependency, parentPomText, pomText } from './pom.ts';
 import { type ReleasePart, recentlyUnavailableParts, cacheUnavailableParts } from './unavailable-parts.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
-import { isVerified, recordAsVerified, verifyCachedJars } from './verified-jars.ts';
 
 const partsByRelease: Record<Release, readonly ReleasePart[]> = {
   old: ['namesrv', 'broker', 'tools', 'client'],
@@ -35,10 +34,8 @@ export async function fetchMissingParts(
 ): Promise<readonly ReleasePart[]> {
   const lib = path.join(folder, 'lib');
   const lacking = partsMissingFromLib(lib, version, release);
-  const cached = partsByRelease[release].filter((part) => !lacking.includes(part)).map(dependencyOn(version));
   // If no part is cached, clear the folder: a killed run may have left dependencies in it.
-  if (cached.length === 0) await removeOwnedAsync(lib, 'private');
-  await verifyCachedJars(folder, `Apache RocketMQ ${version}`, (scratch) => fetchTogether(scratch, version, cached));
+  if (lacking.length === partsByRelease[release].length) await removeOwnedAsync(lib, 'private');
   if (lacking.length === 0 || isOffline()) return lacking;
   const refused = (await recentlyUnavailableParts(version)) ?? [];
   const partsToFetch = lacking.filter((part) => !refused.includes(part));
@@ -56,9 +53,7 @@ export async function fetchMissingParts(
       await cacheUnavailableParts(version, [...refused, ...partsToFetch.filter((part) => !there.includes(part))]);
       if (there.length > 0) await fetchTogether(scratch, version, there.map(dependencyOn(version)));
     }
-    const hasOnlyDownloads = !existsSync(lib) || isVerified(folder);
     await moveInto(lib, path.join(scratch, 'lib'), version);
-    if (hasOnlyDownloads) recordAsVerified(folder);
   } finally {
     await removeOwnedAsync(scratch, 'private');
   }
@@ -133,12 +128,9 @@ async function moveInto(lib: string, from: string, version: string): Promise<voi
  */
 export async function fetchArtifactJars(dependency: Dependency): Promise<string> {
   const { artifact, version } = dependency;
-  const folder = await cacheFolder('jars', `${artifact}-${version}`);
+  const folder = await cacheFolder('artifacts', `${artifact}-${version}`);
   const lib = path.join(folder, 'lib');
   return await withLock(folder, async () => {
-    const download = (scratch: string) => fetchTogether(scratch, version, [dependency]);
-    const isOfRocketmq = dependency.group === undefined;
-    if (isOfRocketmq) await verifyCachedJars(folder, `${artifact} ${version}`, download);
     if (existsSync(lib)) return lib;
     if (isOffline())
       throw new SetupError(`${artifact} ${version} is not in the cache, and --offline prevents downloading it.`);
@@ -147,10 +139,9 @@ export async function fetchArtifactJars(dependency: Dependency): Promise<string>
     const scratch = path.join(folder, 'fetch');
     await removeOwnedAsync(scratch, 'private');
     await mkdir(scratch, { recursive: true });
-    if (!(await download(scratch)))
+    if (!(await fetchTogether(scratch, version, [dependency])))
       throw new SetupError(`${artifact} ${version} is not in the repository that \`mvn\` uses.`);
     await rename(path.join(scratch, 'lib'), lib);
-    recordAsVerified(folder);
     await removeOwnedAsync(scratch, 'private');
     return lib;
   });

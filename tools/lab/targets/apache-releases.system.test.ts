@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { chmodSync, existsSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { execa } from 'execa';
@@ -150,55 +150,6 @@ test('a cached list of missing artifacts expires after a day', onlyInFullRun, as
   writeFileSync(answers, JSON.stringify(yesterday));
   here.has({});
   assert.match((await here.settle('apache:5.6.0', { PREPARE: '1' })).stdout, /^namesrv controller broker/m);
-});
-
-/** Writes 5.5.0 into the cache as earlier versions did, and returns its folder. The repository's jars are empty. */
-function writeOldCache({ cache }: Machine, controller: string): string {
-  const folder = path.join(cache, 'rocketmq-switchlab/apache/5.5.0');
-  mkdirSync(path.join(folder, 'lib'), { recursive: true });
-  for (const part of ['namesrv', 'broker', 'tools', 'client'])
-    writeFileSync(path.join(folder, `lib/rocketmq-${part}-5.5.0.jar`), '');
-  writeFileSync(path.join(folder, controllerJar), controller);
-  writeFileSync(path.join(folder, classArchive), '');
-  return folder;
-}
-
-const controllerJar = 'lib/rocketmq-controller-5.5.0.jar';
-const classArchive = 'controller-java-17.0.1.jsa';
-const prepare = { PREPARE: '1' };
-
-test("an old cache is compared with a download once, and stays untouched if it has the release's jars", async (context) => {
-  const here = await machine(context);
-  here.has({});
-  const folder = writeOldCache(here, '');
-  const { ino } = statSync(path.join(folder, controllerJar));
-  await here.settle('apache:5.5.0', prepare);
-  assert.deepEqual(here.calls(), [fetched]);
-  assert.equal((await here.settle('apache:5.5.0', prepare)).stderr, '');
-  assert.deepEqual(here.calls(), []);
-  assert.equal(statSync(path.join(folder, controllerJar)).ino, ino);
-  assert.ok(existsSync(path.join(folder, classArchive)));
-});
-
-test("an old cache that holds the user's own build is replaced", async (context) => {
-  const here = await machine(context);
-  here.has({});
-  const folder = writeOldCache(here, 'never fails over');
-  assert.match((await here.settle('apache:5.5.0', prepare)).stderr, /not the published ones, and have been replaced/);
-  assert.equal(readFileSync(path.join(folder, controllerJar), 'utf8'), '');
-  assert.equal(existsSync(path.join(folder, classArchive)), false);
-});
-
-test('an old cache that cannot be compared still opens, with a warning, and Maven is tried once', async (context) => {
-  const here = await machine(context);
-  here.has({ fails: 'timed out' });
-  writeOldCache(here, '');
-  for (const env of [{ ...prepare, SWITCHLAB_OFFLINE: '1' }, prepare, prepare]) {
-    const { stdout, stderr } = await here.settle('apache:5.5.0', env);
-    assert.match(stdout, /^namesrv controller broker/m);
-    assert.match(stderr, /could not be compared with a download.*mvn install.*delete \S+apache\/5\.5\.0/);
-  }
-  assert.deepEqual(here.calls(), [fetched]);
 });
 
 test('other Maven failures are reported without credentials, and are not cached', async (context) => {

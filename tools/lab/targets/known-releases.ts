@@ -7,7 +7,7 @@ import { unavailablePartsOfLastRegistry } from './unavailable-parts.ts';
 
 /** Every listed or cached release, newest first, with the status that is known without network access. */
 export async function locallyKnownReleases(): Promise<{ readonly version: string; readonly about: string }[]> {
-  const cached = readdirSync(await cacheFolder('apache')).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
+  const cached = readdirSync(await cacheFolder('releases')).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
   const refusals = await unavailablePartsOfLastRegistry();
   const versions = sortNewestFirst([...new Set([...listedReleases(), ...cached])]);
   return await Promise.all(

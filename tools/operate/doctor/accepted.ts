@@ -39,12 +39,6 @@ interface Triage {
 
 export const findingId = ({ rule, caseName }: Finding): string => `${rule.id}/${caseName}`;
 
-/**
- * Maps a finding's id to the ids under which earlier versions of Switchlab reported it. Users' files contain those ids,
- * so no entry may be removed.
- */
-const formerIds: ReadonlyMap<string, readonly string[]> = new Map([['D47/growth', ['D47/heap']]]);
-
 export function readAcceptances(file: string, base: string): AcceptanceEntry[] {
   return readYaml(path.resolve(base, file), z.array(entry).nullable(), file) ?? [];
 }
@@ -62,8 +56,7 @@ export function separateAcceptedFindings(
   const accepted: AcceptedFinding[] = [];
   const unused = new Set(acceptances.filter(({ finding }) => !finding.startsWith(upgradeFindingPrefix)));
   for (const finding of findings) {
-    const ids = [findingId(finding), ...(formerIds.get(findingId(finding)) ?? [])];
-    const matching = ids.flatMap((id) => acceptances.filter((acceptance) => acceptance.finding === id));
+    const matching = acceptances.filter((acceptance) => acceptance.finding === findingId(finding));
     if (matching.length > 0 && finding.about.hidesFile)
       throw new SetupError(
         `${findingId(finding)} cannot be accepted, because it keeps ${finding.file} from being checked. Remove the entry, and fix the finding.`,

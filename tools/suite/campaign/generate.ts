@@ -197,10 +197,9 @@ function keepsPending(
 }
 
 function possibleOn(isOwn: boolean): SupportedOperations {
-  // Stalled disks are excluded for Switchlab's own server, so that existing seeds keep generating the same schedules.
   const all = faultNames
     .filter((name) => !connectionFaultNames.includes(name))
-    .filter((name) => (isOwn ? name !== 'stalled-disk' : faults[name].isOwn !== true));
+    .filter((name) => isOwn || faults[name].isOwn !== true);
   const pointsIn = (role: Role) =>
     failpoints.filter(({ reachedBy }) => !isOwn && reachedBy.some((reacher) => reacher === role));
   return {

@@ -37,11 +37,6 @@ export function traitsOf({ group, settings, pending, actions }: Schedule): Reado
     `group:${group}`,
     ...(pending === undefined ? [] : [traitOfKind('pending')(pending)]),
     ...Object.entries(settings).map(([key, value]) => settingTrait(key, value)),
-    // Released versions count a setting of 3000 as the duration 300. This is kept, so that seeds generate the same
-    // campaigns.
-    ...faultDurationsMs
-      .filter((ms) => Object.values(settings).some((value) => value.includes(String(ms))))
-      .map(traitOfKind('duration')),
     ...actions.flatMap(actionTraits),
   ];
   return new Set([...direct, ...direct.flatMap((directTrait) => implied[directTrait] ?? [])]);

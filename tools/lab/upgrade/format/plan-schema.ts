@@ -4,7 +4,7 @@ import { planHeaderSchema, nonEmptyTextSchema as text } from './plan-header.ts';
 import { z } from 'zod';
 import { mustBeMessage } from '../../../base/input/schema-errors.ts';
 import { requirementIdSchema, versionRangeSchema } from '../../../base/input/settings-file.ts';
-import { type PlanVerb, planActionSchema, verbArgumentSchemas } from '../action.ts';
+import { type PlanVerb, verbArgumentSchemas } from '../action.ts';
 import { conditionSchema } from '../conditions/condition.ts';
 import { instructionTemplateSchema } from '../instructions/instruction-schema.ts';
 import { stageSelectors } from './selectors.ts';
@@ -33,9 +33,6 @@ const verbKeys = {
   ...(Object.fromEntries(
     planVerbs.map((verb) => [verb, valueOf(verb).optional().describe(verbs[verb].about)]),
   ) as Record<PlanVerb, z.ZodOptional<z.ZodType>>),
-  do: planActionSchema
-    .optional()
-    .describe('The verb in the long form. With `hand`, the step gets nothing from its verb.'),
   after: conditions.describe("The conditions to wait for afterwards, instead of the verb's own."),
   hand: instructionTemplateSchema.optional().describe("The instruction for the operator, instead of the verb's own."),
 };
@@ -108,11 +105,10 @@ export const upgradePlanSchema = planHeaderSchema
       .array(z.union([bareVerb, entryKeys], notAStep))
       .default([])
       .describe('The procedure.'),
-    plans: z.array(text).default([]).describe('The long form of `include`. These plans run first.'),
-    stages: z.array(stage).default([]).describe('The long form of `steps`.'),
   })
-  .refine((plan) => plan.plans.length + plan.stages.length + plan.steps.length > 0, 'has no steps');
+  .refine((plan) => plan.steps.length > 0, 'has no steps');
 
 export type WrittenPlan = z.infer<typeof upgradePlanSchema>;
 export type WrittenStep = z.infer<typeof stepKeys>;
 export type WrittenUndo = z.infer<typeof undo>;
+export type WrittenStage = z.infer<typeof stage>;

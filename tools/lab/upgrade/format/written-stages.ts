@@ -5,7 +5,7 @@ import { didYouMean } from '../../../base/text/nearest.ts';
 import type { Role } from '../../settings/role.ts';
 import type { PlanStage, PlanStep } from '../plan.ts';
 import { type StepSelector, type StageSelector, rolesOfSelector, stageSelectors, isForOneServer } from './selectors.ts';
-import type { WrittenPlan } from './plan-schema.ts';
+import type { WrittenPlan, WrittenStage } from './plan-schema.ts';
 import { type NameableServer, selectorWords, resolveSelections } from './server-names.ts';
 import { expandWrittenStep, withErrorLocation } from './written-steps.ts';
 
@@ -16,8 +16,7 @@ export interface PlanSource {
   readonly servers: readonly NameableServer[] | undefined;
 }
 
-type WrittenBlock = WrittenPlan['stages'][number];
-type BlockEntry = WrittenBlock['steps'][number];
+type BlockEntry = WrittenStage['steps'][number];
 
 /**
  * The maximum number of steps in a plan. Steps are counted as written, including those of included plans, and before
@@ -45,12 +44,6 @@ export function stagesFromWrittenPlan(plan: WrittenPlan, source: PlanSource): Pl
     stages.push(...looseStages(loose), ...added);
     loose = [];
   };
-  for (const [i, name] of plan.plans.entries()) {
-    const place = () => source.locate(['plans', i]);
-    add(source.include(name, place), place);
-  }
-  for (const [i, block] of plan.stages.entries())
-    add(blockStages(block, ['stages', i], source), () => source.locate(['stages', i]));
   for (const [i, entry] of plan.steps.entries()) {
     const place = () => source.locate(['steps', i]);
     if (typeof entry === 'string' || (entry.include ?? entry.for ?? entry.steps ?? entry.title) === undefined) {
@@ -87,7 +80,7 @@ function looseStages(steps: readonly PlanStep[]): PlanStage[] {
   }));
 }
 
-function blockStages(block: WrittenBlock, keys: readonly PropertyKey[], source: PlanSource): PlanStage[] {
+function blockStages(block: WrittenStage, keys: readonly PropertyKey[], source: PlanSource): PlanStage[] {
   const each = stageSelectors.find((selector) => selector === block.for);
   if (each !== undefined) return passStages(block, keys, source, { for: each }, isForOneServer(each) ? 'it' : null);
   return [block.for].flat().flatMap((name) => {
@@ -111,7 +104,7 @@ const isInnerBlock = (entry: BlockEntry) =>
  * master of its group.
  */
 function passStages(
-  { title, steps: entries }: WrittenBlock,
+  { title, steps: entries }: WrittenStage,
   keys: readonly PropertyKey[],
   source: PlanSource,
   scope: Pick<PlanStage, 'for' | 'groups'>,

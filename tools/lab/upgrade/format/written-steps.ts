@@ -53,14 +53,6 @@ export function expandWrittenStep(written: WrittenStep | string, around: StepPar
       : step.rollback && null;
   const limits = { avoids, prevents: step.prevents, onlyTo, onlyOn, onlyWith, onlyWithOtherGroups };
   const common = { do: action, place, hand, note, noReturn, harm, ...limits };
-  if (step.do !== undefined && hand !== undefined) {
-    // In the long form (`do` with `hand`), the step gets no defaults from its verb. The exception is a start, which
-    // waits for `serves`, because a start without any wait cannot be intended.
-    const waits = after ?? (effectsOf(action).process === 'starts' ? ['serves' as const] : []);
-    const undo = rollback ? { ...rollback, after: rollback.after ?? [] } : null;
-    const longForm = { ...common, before: before ?? [], after: waits, rollback: undo };
-    return selectedBy(step.on ?? 'it', action, around).map((selection) => Object.assign({}, longForm, selection));
-  }
   const words = servers ?? step.on ?? current;
   const selections = words === null ? [impliedServers(action, previous)] : selectedBy(words, action, around);
   if (current === null && selections.some(({ on, names }) => names === undefined && on.startsWith('it')))
@@ -110,12 +102,11 @@ function actionIn(
   step: WrittenUndo,
   mistake: (text: string) => SetupError,
 ): { action: PlanAction; servers?: string | string[] } | undefined {
-  const named = Object.keys(step).filter((key) => isVerb(key) || key === 'do');
+  const named = Object.keys(step).filter(isVerb);
   if (named.length > 1)
     throw mistake(`A step has one verb, but this one has ${named.join(' and ')}. Begin each with "- ".`);
   const [verb] = named;
   if (verb === undefined) return undefined;
-  if (!isVerb(verb)) return { action: asCommand(step.do!, mistake) };
   const of = step[verb];
   if (verbTakesSelector(verb)) return { action: { verb, of: null } as PlanAction, servers: of as string | string[] };
   if (verbs[verb].effects.files === 'switches release' && of !== 'to' && of !== 'from')

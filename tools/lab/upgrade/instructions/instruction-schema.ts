@@ -43,10 +43,7 @@ const handPart = z.union(
   { error: mustBeMessage('a string, or a mapping with use, run or read') },
 );
 
-/**
- * The operator's instruction for a step, with the placeholders of `placeholderValuesOf`. A single string is the legacy
- * form.
- */
+/** The operator's instruction for a step, with the placeholders of `placeholderValuesOf`. */
 export const instructionTemplateSchema = z.union([text, z.array(handPart).min(1)], {
   error: mustBeMessage('a string or a list'),
 });

@@ -13,7 +13,7 @@ import { type KeyChange, changesForDisplay } from './key-changes.ts';
 import { fillPlaceholders } from './placeholders.ts';
 import type { InstructionContext } from './instruction-context.ts';
 import type { HostPath } from './operations.ts';
-import { fillCommandLine } from './legacy-sentences.ts';
+import { fillCommandLine } from './command-line.ts';
 import { shellQuoted, switchlabCommandPrefix } from '../../../base/text/own-command.ts';
 import { reversedChanges } from './reversed-changes.ts';
 import {

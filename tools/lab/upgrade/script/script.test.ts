@@ -150,31 +150,3 @@ test('a scenario can say about a plan only what the plan does', async () => {
     /does not check this/,
   );
 });
-
-test('a released plan in the long form expands to the same steps as its list of verbs', async () => {
-  await using folder = await temporaryFolder();
-  await using clusterSite = await prepared(
-    'master-slave-aligned',
-    { namesrvs: 1, controllers: 1, groups: 2, replicas: 3 },
-    folder.path,
-  );
-  const stepsOf = (name: string) =>
-    expandPlanToScript(readPlan(name), clusterSite.site, mastersIn(clusterSite.site)).map((step) => {
-      const { action, before, after, rollback, warnings, unrehearsed } = step;
-      return [
-        action,
-        namesOf(step),
-        before,
-        after,
-        warnings,
-        unrehearsed?.programs,
-        rollback?.action.verb,
-        rollback?.before,
-        rollback?.after,
-      ];
-    });
-  assert.deepEqual(
-    stepsOf(path.join(import.meta.dirname, '../format/fixture/long-form.yaml')),
-    stepsOf('master-slave-aligned'),
-  );
-});

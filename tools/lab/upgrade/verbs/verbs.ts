@@ -1,7 +1,6 @@
 import type { Role } from '../../settings/role.ts';
 import type { PlanVerb, PlanAction } from '../action.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
-import { parseLegacyTemplate } from '../instructions/legacy-sentences.ts';
 import type { PlanStep } from '../plan.ts';
 import { accessVerbs } from './access-verbs.ts';
 import { commandVerbs } from './command-verbs.ts';
@@ -45,8 +44,7 @@ export function instructionTemplateOfStep(
   { do: { verb, of }, hand, note = [] }: Pick<PlanStep, 'do' | 'hand' | 'note'>,
   role: Role,
 ): TemplatePart[] {
-  const written = typeof hand === 'string' ? parseLegacyTemplate(hand, verbs[verb].effects) : hand;
-  return [...(written ?? verbs[verb].instruction(of, role)), ...(typeof note === 'string' ? [note] : note)];
+  return [hand ?? verbs[verb].instruction(of, role), note].flat();
 }
 
 export function effectsOf({ verb, of }: PlanAction): Effects {

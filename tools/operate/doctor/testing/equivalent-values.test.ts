@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { folderWith, readDeploymentIn } from '../../../model/deployment/folder.fixture.ts';
-import { findingId, readAcceptances, separateAcceptedFindings } from '../accepted.ts';
+import { readAcceptances } from '../accepted.ts';
 import { diagnose } from '../diagnose.ts';
 import { applicableIssuesOf } from '../releases/known-issues.ts';
 
@@ -82,17 +82,6 @@ test('user.home is read from scripts and units', async () => {
 test('only the initial heap kills a broker at its start', async () => {
   assert.match(await findings({ 'mq.yaml': manifest }), /warning D47\/growth/);
   assert.match(await findings({ 'mq.yaml': manifest.replace('-Xms1g', '-Xms4g') }), /error D47\/heap/);
-});
-
-test('an accepted finding stays accepted under the name that it had before', async () => {
-  await using folder = await folderWith({ 'mq.yaml': manifest });
-  const found = diagnose(...readDeploymentIn(folder.base, { paths: ['.'] }).clusters);
-  const { accepted, unused } = separateAcceptedFindings(
-    found,
-    [{ finding: 'D47/heap', reason: 'little traffic' }],
-    folder.base,
-  );
-  assert.deepEqual([accepted.map(({ finding }) => findingId(finding)), unused], [['D47/growth'], []]);
 });
 
 test('a disabled exporter has no issues of metrics', async () => {

@@ -19,7 +19,7 @@ import type { RunbookSections } from './around-steps.ts';
 import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/instructions/instruction.ts';
 import { commandLine, instructionText } from './instruction-text.ts';
 import { displayText } from './pages/display-text.ts';
-import { parseLegacyInstruction } from '../../../lab/upgrade/instructions/legacy-sentences.ts';
+import { migrateStepsFile } from './migration/steps-file.ts';
 import {
   type RollbackTask,
   type ScriptRollback,
@@ -161,21 +161,8 @@ const content = z.strictObject({
   verification: z.array(z.string()).optional(),
 });
 
-/**
- * The schema of `steps.json`, the machine-readable runbook. It accepts both versions, and derives `parts` for the
- * instructions of version 1.
- */
-export const stepsFileSchema = z.preprocess(withParts, content);
-
-const sentence = z.strictObject({ host: z.string().nullable(), text: z.string(), commands: z.array(z.string()) });
-
-function withParts(file: unknown): unknown {
-  if (!z.object({ version: z.literal(1) }).safeParse(file).success) return file;
-  return JSON.parse(JSON.stringify(file), (_, value: unknown) => {
-    const { data } = sentence.safeParse(value);
-    return data === undefined ? value : { ...data, parts: parseLegacyInstruction(data.text, data.commands, data.host) };
-  });
-}
+/** The schema of `steps.json`, the machine-readable runbook. */
+export const stepsFileSchema = z.preprocess(migrateStepsFile, content);
 
 export type StepsFile = z.infer<typeof stepsFileSchema>;
 

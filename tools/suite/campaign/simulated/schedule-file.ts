@@ -13,6 +13,7 @@ import { failpoints } from '../../../lab/faults/failpoint.ts';
 import { faultNames } from '../../../lab/faults/faults.ts';
 import type { Role } from '../../../lab/settings/role.ts';
 import { settingsSchemaOf } from '../../../lab/settings/server-keys.ts';
+import { migrateSchedule } from './migration.ts';
 import { isSimulatedSetting } from './settings.ts';
 import { holdFaultName } from '../../../lab/faults/failpoint-faults.ts';
 import { workloadParts } from '../../../lab/traffic/workload/kinds.ts';
@@ -106,7 +107,6 @@ const file = z.strictObject({
     .max(4 << 20)
     .optional(),
   recoveryMs: ms.min(30_000).optional(),
-  hasOwnHosts: z.literal(true).optional(),
   profile: z.enum(simulatedProfiles),
   settings: settingsOf('broker'),
   controllers: settingsOf('controller').optional(),
@@ -120,5 +120,5 @@ const file = z.strictObject({
 
 /** Reads and validates a schedule file. Throws `SetupError` if it is invalid. */
 export function readSchedule(name: string): SimulatedSchedule {
-  return readYaml(name, file);
+  return readYaml(name, z.preprocess(migrateSchedule, file));
 }

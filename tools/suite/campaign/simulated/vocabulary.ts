@@ -9,20 +9,12 @@ export interface SimulatedSchedule extends Schedule {
   readonly profile: string;
   /** If true, the run continues after replicas have diverged, to see whether messages are then lost. */
   readonly outlastsDamage?: true;
-  /**
-   * If true, the final audit also checks an operator's changes and runs its test application. This changes the run's
-   * history, so older schedules do not have it.
-   */
+  /** If true, the final audit also checks an operator's changes and runs its test application. The grid omits that. */
   readonly hasWholeAudit?: true;
   /** How many bytes a connection between two brokers buffers before its writer must wait. Default: 4 MiB. */
   readonly socketBufferBytes?: number;
   /** How long the group may take to recover, or to deliver a message that is due. Default: 3 minutes. */
   readonly recoveryMs?: number;
-  /**
-   * Accepted only because older schedules contain it. It has no effect, because every host now stops responding when it
-   * loses power.
-   */
-  readonly hasOwnHosts?: true;
 }
 
 export const simulatedProfiles = ['documented', 'tuned'];
