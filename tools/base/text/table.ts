@@ -1,4 +1,4 @@
-import { stripVTControlCharacters } from 'node:util';
+import stringWidth from 'string-width';
 
 type Rows = readonly (readonly string[])[];
 
@@ -17,12 +17,11 @@ export function tableLines(
   rows: Rows,
   { isRight = () => false, indent = '', minWidths = [] }: TableOptions = {},
 ): string[] {
-  const widthOf = (cell: string) => stripVTControlCharacters(cell).length;
   const widths = [...minWidths];
   for (const row of rows)
-    row.forEach((cell, column) => (widths[column] = Math.max(widths[column] ?? 0, widthOf(cell))));
+    row.forEach((cell, column) => (widths[column] = Math.max(widths[column] ?? 0, stringWidth(cell))));
   const padded = (cell: string, column: number) => {
-    const padding = ' '.repeat(widths[column]! - widthOf(cell));
+    const padding = ' '.repeat(widths[column]! - stringWidth(cell));
     return isRight(column) ? padding + cell : cell + padding;
   };
   return rows.map((row) => `${indent}${row.map(padded).join('  ')}`.trimEnd());

@@ -40,3 +40,13 @@ test('text for a terminal is broken between words, and text for a pipe is not', 
   );
   assert.equal(wrapForTerminal(text, { isTTY: false, columns: 18 }), text);
 });
+
+test('Chinese text is wrapped and aligned by its width on the screen', () => {
+  assert.deepEqual(wrapLines('停止从节点并等待退出', 8), ['停止从节', '点并等待', '退出']);
+  assert.equal(wrapForTerminal('停止从节点并等待', { isTTY: true, columns: 10 }), '停止从节\n  点并等待');
+  const rows = [
+    ['订单', '1'],
+    ['abcde', '2'],
+  ];
+  assert.deepEqual(tableLines(rows), ['订单   1', 'abcde  2']);
+});

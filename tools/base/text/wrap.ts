@@ -1,14 +1,12 @@
+import stringWidth from 'string-width';
+import wrapAnsi from 'wrap-ansi';
+
 /**
- * Breaks a text between words into lines of at most `width` characters. A longer word, such as a path, is not split.
+ * Breaks a text between words into lines of at most `width` columns. A longer word, such as a path, is not split, except
+ * in Chinese, which has no spaces between its words.
  */
 export function wrapLines(text: string, width: number): string[] {
-  const lines = [''];
-  for (const word of text.split(' ')) {
-    const last = lines.at(-1)!;
-    if (last !== '' && last.length + 1 + word.length > width) lines.push(word);
-    else lines[lines.length - 1] = last === '' ? word : `${last} ${word}`;
-  }
-  return lines;
+  return wrapAnsi(text, width, { hard: /\p{Script=Han}/u.test(text) }).split('\n');
 }
 
 export function wrapWithIndent(text: string, width: number, indent: string): string {
@@ -23,6 +21,6 @@ export function wrapForTerminal(
   if (!isTTY || !columns) return text;
   return text.replaceAll(/^( *)(.*)$/gm, (line, indent: string, rest: string) => {
     const hanging = indent || '  ';
-    return line.length <= columns ? line : indent + wrapWithIndent(rest, columns - hanging.length, hanging);
+    return stringWidth(line) <= columns ? line : indent + wrapWithIndent(rest, columns - hanging.length, hanging);
   });
 }

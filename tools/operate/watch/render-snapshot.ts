@@ -1,7 +1,8 @@
+import stringWidth from 'string-width';
+import wrapAnsi from 'wrap-ansi';
 import { toPrintableLine } from '../../base/text/one-line.ts';
 import { bytesText } from '../../base/text/units.ts';
 import { tableLines } from '../../base/text/table.ts';
-import { wrapLines } from '../../base/text/wrap.ts';
 import { evaluateClusterCondition } from '../../model/cluster/conditions/conditions.ts';
 import { type BrokerGroup, groupsOf, replicationLagBytes } from '../../model/cluster/groups.ts';
 import {
@@ -108,9 +109,8 @@ const indent = ' '.repeat(9);
  */
 export function wrapForScreen(line: string, columns: number): string[] {
   const width = Math.max(columns - indent.length, indent.length);
-  if (line.length <= width + indent.length) return [line];
-  const pieces = new RegExp(`.{1,${width}}`, 'g');
-  return wrapLines(line.slice(indent.length), width)
-    .flatMap((part) => part.match(pieces) ?? [])
+  if (stringWidth(line) <= width + indent.length) return [line];
+  return wrapAnsi(line.slice(indent.length), width, { hard: true })
+    .split('\n')
     .map((part, i) => `${i === 0 ? line.slice(0, indent.length) : indent}${part}`);
 }
