@@ -42,7 +42,7 @@ export function programName({ words }: Pick<ShellCommand, 'words'>): string {
   const isPrefix = (text: string) =>
     launcherCommandPattern.test(text) ||
     launcherCommandPattern.test(path.posix.basename(text)) ||
-    /^(-|(elif|while|until|eval|source|\.)$)/.test(text);
+    /^(-|(eval|source|\.)$)/.test(text);
   return path.posix.basename(words.find(({ text }) => !isPrefix(text))?.text ?? '');
 }
 
@@ -59,7 +59,11 @@ export function expandNestedCommands(commands: readonly ShellCommand[]): ShellCo
     const isScript = last !== undefined && /\s/.test(last.text);
     const takesScript = first?.text === 'ssh' || /^-[a-z]*c$/.test(rest.at(-2)?.text ?? '');
     if (!isLaunched || !isScript || !takesScript) return [command];
-    return Array.from(expandNestedCommands(readShell(last.text)), (inner) => ({ ...inner, line: command.line }));
+    return Array.from(expandNestedCommands(readShell(last.text)), (inner) => ({
+      ...inner,
+      line: command.line,
+      isInLoop: command.isInLoop || inner.isInLoop,
+    }));
   });
 }
 
@@ -75,8 +79,7 @@ export function parseContainerCommand(words: readonly string[], line: number): S
  */
 export function hasUnknownEffects(command: ShellCommand): boolean {
   const name = programName(command);
-  // The shell parser splits `[[ $a && $b ]]` at `&&`. Do not mistake the second half for a program named `$b`.
-  if (command.words.at(-1)?.text === ']]' || name === '$0') return false;
+  if (name === '$0') return false;
   const isScript = /\.(sh|bash|py|pl|rb|cmd|bat|ps1)$/i.test(name);
   return /[$`]/.test(name) || (isScript && !programScript.test(name) && name !== 'docker-entrypoint.sh');
 }
@@ -95,15 +98,4 @@ export function mayStartServer(command: ShellCommand): boolean {
   return (
     !isHarmlessCommand(command) && !copyCommandPattern.test(name) && !/^(sed|awk)$/.test(name) && mentionsServer(text)
   );
-}
-
-/** The commands that are inside a loop, and so run an unknown number of times. */
-export function commandsInLoops(commands: readonly ShellCommand[]): ShellCommand[] {
-  let depth = 0;
-  return commands.filter(({ words }) => {
-    const first = words[0]?.text ?? '';
-    if (/^(for|while|until)$/.test(first)) depth++;
-    if (first === 'done') depth = Math.max(0, depth - 1);
-    return depth > 0;
-  });
 }

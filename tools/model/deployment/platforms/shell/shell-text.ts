@@ -1,5 +1,7 @@
-import type { ShellLine, ShellPiece } from './shell-piece.ts';
+import { type CommandArgument, type HereDoc, parse, type Redirection, type SyntaxNode } from 'unbash';
+import type { ShellLine } from './shell-piece.ts';
 import { ShellVariables } from './shell-variables.ts';
+import { expandArgument, expandAssignment, expandWord } from './shell-words.ts';
 
 export interface ShellCommand {
   readonly line: number;
@@ -10,209 +12,140 @@ export interface ShellCommand {
   readonly inputFile?: string;
   readonly input: readonly ShellLine[] | null;
   readonly isPiped: boolean;
+  /** True if the command is inside a loop, and so runs an unknown number of times. */
+  readonly isInLoop?: boolean;
 }
 
-/**
- * Parses all commands of a shell script in order, including those in conditions, loops and functions. Never throws: any
- * remaining text that cannot be parsed becomes a single word.
- */
+/** A command as the parser gives it. That of a loop's head has its variable, and that of a block only redirections. */
+interface WrittenCommand extends Pick<ShellCommand, 'isPiped' | 'isInLoop'> {
+  readonly pos: number;
+  readonly keyword?: 'for';
+  readonly words: readonly CommandArgument[];
+  readonly redirects: readonly Redirection[];
+}
+
+type LineOf = (pos: number) => number;
+
+/** Returns all commands of a shell script in order, including those in conditions, loops and functions. */
 export function readShell(script: string, firstLine = 1): ShellCommand[] {
   const text = script.replaceAll(/\r\n?/g, '\n');
-  let commands = new ShellReader(text, firstLine, new ShellVariables()).read();
+  const parts = [...parsedParts(text)];
+  const lineOf = lineFinder(text, firstLine);
+  const expandedWith = (variables: ShellVariables) =>
+    parts.flatMap(({ offset, written }) =>
+      written.map((command) => expand(command, variables, (pos) => lineOf(offset + pos))),
+    );
+  let commands = expandedWith(new ShellVariables());
   // Variables can refer to other variables. Each round resolves one more level.
   for (let round = 0; round < 3; round++) {
     const variables = new ShellVariables(commands.map(({ words }) => words));
     if (!variables.hasAny) break;
-    commands = new ShellReader(text, firstLine, variables).read();
+    commands = expandedWith(variables);
   }
   return commands;
 }
 
-interface Redirect {
-  readonly kind: '>' | '>>' | '<<' | '<<-' | '<<<' | '<';
-  readonly word: ShellPiece & { readonly isQuoted: boolean };
-}
-
-class ShellReader {
-  readonly #text: string;
-  readonly #variables: ShellVariables;
-  #at = 0;
-  #line: number;
-  #commands: ShellCommand[] = [];
-  #words: ShellLine[] = [];
-  #redirects: Redirect[] = [];
-  #commandLine = 1;
-  #isPiped = false;
-  /** Pending here-documents, whose text starts on the next line, with the index of their command. */
-  #waiting: { readonly redirect: Redirect; readonly command: number }[] = [];
-
-  constructor(text: string, firstLine: number, variables: ShellVariables) {
-    this.#text = text;
-    this.#line = firstLine;
-    this.#variables = variables;
-  }
-
-  read(): ShellCommand[] {
-    while (this.#at < this.#text.length) {
-      const rest = this.#text.slice(this.#at, this.#at + 4);
-      const redirect = /^\d?(&>>?|<<<|<<-?|>>|>\||[<>](?!&))/.exec(rest);
-      if (rest.startsWith('\\\n')) this.#skip(2);
-      else if (/^[^\S\n]/.test(rest)) this.#skip(1);
-      else if (rest.startsWith('\n')) this.#newLine();
-      else if (rest.startsWith('#')) this.#skip(this.#until('\n') - this.#at);
-      else if (redirect !== null) this.#readRedirect(redirect);
-      else if (/^\d?[<>]&/.test(rest))
-        this.#skip(/^\d?[<>]&[\d-]*/.exec(this.#text.slice(this.#at, this.#at + 9))![0].length);
-      else if (/^[;&|()]/.test(rest)) this.#operator(/^(\|\||&&|;;|[;&|()])/.exec(rest)![0]);
-      else {
-        if (this.#words.length === 0) this.#commandLine = this.#line;
-        const line = this.#line;
-        const { isQuoted, text, isUnresolved } = this.#word();
-        if (/^\w+=$/.test(text) && this.#text[this.#at] === '(')
-          this.#words.push(...this.#array(text.slice(0, -1), line));
-        // Skip keywords such as `{` and `then`: they open a list of commands, and are not part of the first command.
-        else if (isQuoted || this.#words.length > 0 || !/^([{}!]|then|do|else|time)$/.test(text))
-          this.#words.push({ text, isUnresolved, line });
-      }
-    }
-    this.#end();
-    return this.#commands;
-  }
-
-  /**
-   * Reads an array assignment `NAME=(a b)` as the assignments `NAME[0]=a NAME[1]=b`. If the indexes are uncertain, NAME
-   * is marked unresolved.
-   */
-  #array(name: string, line: number): ShellLine[] {
-    const items: Redirect['word'][] = [];
-    this.#skip(1);
-    while (this.#at < this.#text.length && this.#text[this.#at] !== ')') {
-      const next = this.#text[this.#at]!;
-      if (next === '#') this.#skip(this.#until('\n') - this.#at);
-      else if (this.#text.startsWith('\\\n', this.#at) || /[\s;&|(<>]/.test(next)) this.#skip(1);
-      else items.push(this.#word());
-    }
-    this.#skip(1);
-    if (items.some(({ text, isUnresolved, isQuoted }) => isUnresolved || (!isQuoted && /^$|[\s[{*?]/.test(text))))
-      return [{ text: `${name}=`, isUnresolved: true, line }];
-    return items.map(({ text }, i) => ({ text: `${name}[${i}]=${text}`, isUnresolved: false, line }));
-  }
-
-  #skip(count: number): void {
-    for (const end = Math.min(this.#at + count, this.#text.length); this.#at < end; this.#at++)
-      if (this.#text[this.#at] === '\n') this.#line++;
-  }
-
-  #until(mark: string): number {
-    const end = this.#text.indexOf(mark, this.#at);
-    return end < 0 ? this.#text.length : end;
-  }
-
-  #operator(operator: string): void {
-    this.#end();
-    this.#isPiped = operator === '|';
-    this.#skip(operator.length);
-  }
-
-  #end(): void {
-    if (this.#words.length === 0 && this.#redirects.length === 0) return;
-    for (const redirect of this.#redirects)
-      if (/^<<-?$/.test(redirect.kind)) this.#waiting.push({ redirect, command: this.#commands.length });
-    const outputs = this.#redirects.filter(({ kind }) => kind.startsWith('>'));
-    const string = this.#redirects.find(({ kind }) => kind === '<<<');
-    const file = this.#redirects.find(({ kind }) => kind === '<');
-    this.#commands.push({
-      ...(file !== undefined && { inputFile: file.word.text }),
-      line: this.#commandLine,
-      words: this.#words,
-      outputs: outputs.map(({ kind, word }) => ({ path: word.text, appends: kind === '>>' })),
-      input:
-        string === undefined
-          ? null
-          : [{ text: string.word.text, isUnresolved: string.word.isUnresolved, line: this.#commandLine }],
-      isPiped: this.#isPiped,
-    });
-    this.#words = [];
-    this.#redirects = [];
-    this.#isPiped = false;
-  }
-
-  #newLine(): void {
-    const isContinued = this.#isPiped && this.#words.length === 0;
-    this.#end();
-    this.#isPiped = isContinued;
-    this.#skip(1);
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const { redirect, command } of waiting) {
-      this.#commands[command] = { ...this.#commands[command]!, input: this.#hereDocument(redirect) };
-    }
-  }
-
-  #readRedirect([sign]: RegExpExecArray): void {
-    if (this.#words.length === 0) this.#commandLine = this.#line;
-    this.#skip(sign.length);
-    while (/[^\S\n]/.test(this.#text[this.#at] ?? '')) this.#skip(1);
-    const kind = sign.replace(/^\d/, '').replace(/^&/, '').replace('|', '') as Redirect['kind'];
-    const word = this.#word();
-    // Ignore redirections of standard error, which never produce a configuration.
-    if (!sign.startsWith('2')) this.#redirects.push({ kind, word });
-  }
-
-  #hereDocument({ kind, word }: Redirect): ShellLine[] {
-    const lines: ShellLine[] = [];
-    while (this.#at < this.#text.length) {
-      const line = this.#line;
-      const raw = this.#text.slice(this.#at, this.#until('\n'));
-      this.#skip(raw.length + 1);
-      const text = kind === '<<-' ? raw.replace(/^\t+/, '') : raw;
-      if (text === word.text) break;
-      lines.push({ ...(word.isQuoted ? { text, isUnresolved: false } : this.#variables.expandLine(text)), line });
-    }
-    return lines;
-  }
-
-  /** Reads one word, up to the next blank or operator outside of quotes. */
-  #word(): Redirect['word'] {
-    let text = '';
-    let isUnresolved = false;
-    let isQuoted = false;
-    const add = (piece: ShellPiece) => {
-      text += piece.text;
-      isUnresolved ||= piece.isUnresolved;
-    };
-    while (this.#at < this.#text.length && !/[\s;&|()<>]/.test(this.#text[this.#at]!)) {
-      const next = this.#text[this.#at]!;
-      if (next === '\\') {
-        if (this.#text[this.#at + 1] !== '\n') text += this.#text[this.#at + 1] ?? '';
-        this.#skip(2);
-        isQuoted = true;
-      } else if (next === "'" || next === '"') {
-        isQuoted = true;
-        const end = endOfQuote(this.#text, this.#at);
-        const inside = this.#text.slice(this.#at + 1, end);
-        add(next === "'" ? { text: inside, isUnresolved: false } : this.#variables.expandQuoted(inside));
-        this.#skip(end + 1 - this.#at);
-      } else if (next === '$' || next === '`') {
-        const { length, ...piece } = this.#variables.expandAt(this.#text, this.#at);
-        add(piece);
-        this.#skip(length);
-      } else {
-        text += next;
-        this.#skip(1);
-      }
-    }
-    // Skip an unrecognized operator, so that the reader always advances.
-    if (text === '' && !isQuoted && !isUnresolved && /[<>]/.test(this.#text[this.#at] ?? '')) this.#skip(1);
-    return { text, isUnresolved, isQuoted };
+/** The parser stops at a stray token, as a template can have. What follows it is parsed as another part. */
+function* parsedParts(text: string): Generator<{ readonly offset: number; readonly written: WrittenCommand[] }> {
+  for (let offset = 0; offset < text.length; ) {
+    const script = parse(text.slice(offset));
+    yield { offset, written: commandsIn(script, { isPiped: false }) };
+    const stop = script.errors?.at(-1)?.pos;
+    if (stop === undefined || stop < (script.commands.at(-1)?.end ?? 0)) return;
+    offset += stop + /^\w+|.?/s.exec(text.slice(offset + stop))![0].length;
   }
 }
 
-function endOfQuote(text: string, start: number): number {
-  const quote = text[start]!;
-  for (let at = start + 1; at < text.length; at++) {
-    if (text[at] === quote) return at;
-    if (quote === '"' && text[at] === '\\') at++;
+function commandsIn(node: SyntaxNode | undefined, place: Pick<ShellCommand, 'isPiped' | 'isInLoop'>): WrittenCommand[] {
+  const within = (children: readonly (SyntaxNode | undefined)[], isInLoop = place.isInLoop) =>
+    children.flatMap((child, i) => commandsIn(child, { isPiped: place.isPiped && i === 0, isInLoop }));
+  switch (node?.type) {
+    case 'Command': {
+      const assigned = node.prefix.filter((item) => item.type === 'Assignment');
+      const words = [...assigned, ...(node.name ? [node.name] : []), ...node.args];
+      return [{ ...place, pos: node.pos, words, redirects: node.redirects }];
+    }
+    case 'Pipeline':
+      return node.commands.flatMap((command, i) => commandsIn(command, { ...place, isPiped: place.isPiped || i > 0 }));
+    case 'Redirected':
+      return [
+        ...within([node.command]),
+        { ...place, isPiped: false, pos: node.end, words: [], redirects: node.redirects },
+      ];
+    case 'For':
+    case 'Select': {
+      const words = [node.name, ...(node.wordlist ?? [])];
+      return [{ ...place, pos: node.pos, keyword: 'for', words, redirects: [] }, ...within([node.body], true)];
+    }
+    case 'ArithmeticFor':
+      return within([node.body], true);
+    case 'While':
+      return within([node.clause, node.body], true);
+    case 'If':
+      return within([node.clause, node.then, ...node.elif, node.else]);
+    case 'Elif':
+      return within([node.clause, node.then]);
+    case 'Case':
+      return within(node.items.map(({ body }) => body));
+    case 'Script':
+    case 'CompoundList':
+    case 'AndOr':
+      return within(node.commands);
+    case 'Statement':
+      return within([node.command]);
+    case 'Function':
+    case 'Subshell':
+    case 'BraceGroup':
+    case 'Coproc':
+      return within([node.body]);
+    default:
+      return [];
   }
-  return text.length;
+}
+
+function expand(command: WrittenCommand, variables: ShellVariables, lineOf: LineOf): ShellCommand {
+  const { pos, keyword, isPiped, isInLoop } = command;
+  const line = lineOf(pos);
+  const words = command.words.flatMap((word) => {
+    const pieces = word.type === 'Word' ? expandArgument(word, variables) : expandAssignment(word, variables);
+    return pieces.map((piece) => Object.assign({ line: lineOf(word.pos) }, piece));
+  });
+  // Standard error never produces a configuration.
+  const redirects = command.redirects.filter(
+    ({ descriptor }) => descriptor?.type !== 'FileDescriptor' || descriptor.value !== 2,
+  );
+  const targets = redirects.flatMap((redirect) =>
+    redirect.type === 'HereDoc' || redirect.target === undefined
+      ? []
+      : { operator: redirect.operator, ...expandWord(redirect.target, variables) },
+  );
+  const outputs = targets.filter(({ operator }) => /^&?>[>|]?$/.test(operator));
+  const document = redirects.findLast((redirect) => redirect.type === 'HereDoc');
+  const string = targets.find(({ operator }) => operator === '<<<');
+  const stringLines = string === undefined ? null : [{ text: string.text, isUnresolved: string.isUnresolved, line }];
+  return {
+    line,
+    words: keyword === undefined ? words : [{ text: keyword, isUnresolved: false, line }, ...words],
+    outputs: outputs.map(({ operator, text }) => ({ path: text, appends: operator.endsWith('>>') })),
+    inputFile: targets.find(({ operator }) => operator === '<')?.text,
+    input: document === undefined ? stringLines : linesOf(document, variables, lineOf),
+    isPiped,
+    isInLoop,
+  };
+}
+
+function linesOf({ operator, delimiter, body }: HereDoc, variables: ShellVariables, lineOf: LineOf): ShellLine[] {
+  const lines = body.text === '' ? [] : body.text.replace(/\n$/, '').split('\n');
+  const firstLine = lineOf(body.pos);
+  return lines.map((raw, i) => {
+    const text = operator === '<<-' ? raw.replace(/^\t+/, '') : raw;
+    const piece = delimiter?.quoted ? { text, isUnresolved: false } : variables.expandLine(text);
+    return Object.assign({ line: firstLine + i }, piece);
+  });
+}
+
+function lineFinder(text: string, firstLine: number): LineOf {
+  const lines = new Uint32Array(text.length + 1);
+  for (let at = 1; at <= text.length; at++) lines[at] = lines[at - 1]! + Number(text[at - 1] === '\n');
+  return (pos) => firstLine + lines[pos]!;
 }

@@ -39,7 +39,7 @@ export class ShellVariables {
   }
 
   /** The expansion that begins with the `$` or backquote at `start`, and its length in the text. */
-  expandAt(text: string, start: number): ShellPiece & { readonly length: number } {
+  #expandAt(text: string, start: number): ShellPiece & { readonly length: number } {
     const rest = text.slice(start);
     const plain = /^\$([A-Za-z_]\w*)/.exec(rest) ?? /^\$\{([A-Za-z_]\w*)\}/.exec(rest);
     if (plain !== null) return { ...this.#value(plain[1]!, plain[0]), length: plain[0].length };
@@ -74,7 +74,7 @@ export class ShellVariables {
         text += source[at + 1];
         at += 2;
       } else if (next === '$' || next === '`') {
-        const piece = this.expandAt(source, at);
+        const piece = this.#expandAt(source, at);
         text += piece.text;
         isUnresolved ||= piece.isUnresolved;
         at += piece.length;

@@ -19,6 +19,9 @@ const written = (text: string) =>
 
 const scripts: readonly (readonly [string, string, readonly string[]])[] = [
   ['a here-document', 'cat > b.conf <<EOF\na=1\nEOF', ['b.conf:2 a=1']],
+  ['a shift in arithmetic', '(( n = 1 << 2 ))\necho a=1 > b.conf', ['b.conf:2 a=1']],
+  ['a name in ANSI-C quotes', "echo a=1 > $'b.conf'", ['b.conf:1 a=1']],
+  ['what follows a stray token', 'x; ; echo a=1 > b.conf\nfi\necho b=2 >> b.conf', ['b.conf:1 a=1', 'b.conf:3 b=2']],
   ['one with tabs, through tee', 'cat <<-EOF | sudo tee b.conf >/dev/null\n\ta=1\n\tEOF', ['b.conf:2 a=1']],
   ['tee with a here-document', 'sudo tee b.conf <<"EOF"\na=$X\nEOF', ['b.conf:2 a=$X']],
   [

@@ -1,5 +1,5 @@
 import type { UncheckedInput, ReaderResult } from '../workload.ts';
-import { expandNestedCommands, hasUnknownEffects, mayStartServer, programName, commandsInLoops } from './commands.ts';
+import { expandNestedCommands, hasUnknownEffects, mayStartServer, programName } from './commands.ts';
 import type { ShellCommand } from './shell-text.ts';
 
 /**
@@ -28,7 +28,7 @@ export function reportUnanalyzedCommands(
   const counted = new Set(
     confs.flatMap(({ start, within }) => (within === null && start?.conf?.includes('$') ? [start] : [])),
   );
-  const inLoops = new Set(commandsInLoops(commands).flatMap(linesOf));
+  const inLoops = new Set(commands.filter(({ isInLoop }) => isInLoop).flatMap(linesOf));
   const repeated = [
     ...starts.filter((start) => start.reads !== 'absent' && !counted.has(start) && inLoops.has(start.line)),
     ...workloads.filter(({ line, name }) => inLoops.has(line) || /[$`]/.test(name)),
