@@ -4,8 +4,8 @@ const MiB = 1024 * KiB;
 /** Limits on the input files that users supply. `docs/limits.md` lists them, and a test checks that the two agree. */
 export const inputLimits = {
   /**
-   * The maximum size of a `.conf`, `.properties` or `rmq-proxy.json` file, and of a plan, profile, topology or target
-   * file.
+   * The maximum size of a `.conf`, `.properties` or `rmq-proxy.json` file, and of a feature, plan, profile, topology or
+   * target file.
    */
   settingsBytes: MiB,
   /** The maximum number of settings in one configuration. A broker has fewer than 700 keys. */

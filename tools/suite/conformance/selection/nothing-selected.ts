@@ -1,14 +1,12 @@
 import { existsSync, globSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError, UnsuitableReleaseError } from '../../../base/errors.ts';
-import { encodingOf } from '../../../base/input/decoded.ts';
-import { readInputFile } from '../../../base/input/input-file.ts';
-import { inputLimits } from '../../../base/input/input-limits.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
 import { builtInScenarios } from '../../report/scenarios/scenario-ids.ts';
 import type { ExcludedScenarios } from '../../report/scenarios/excluded-scenarios.ts';
+import { assertFeatureFile } from './feature-file.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
 interface Selection {
@@ -23,7 +21,7 @@ interface Selection {
 /** Throws a `SetupError` if an argument selects no scenario, naming the argument and the likely correction. */
 export async function assertSelectsScenarios({ features, typed, tags, leftOut }: Selection): Promise<void> {
   for (const feature of features) assertFeatureExists(feature);
-  for (const file of features.flatMap(filesOf)) assertGherkinFile(file);
+  for (const file of features.flatMap(filesOf)) assertFeatureFile(file);
   for (const feature of features)
     if ((await selectScenarios([feature], null)).length === 0) throw await withoutScenario(feature);
   if ((await selectScenarios(features, tags)).length === 0) throw withoutTag(features, typed!);
@@ -49,25 +47,15 @@ function assertFeatureExists(feature: string): void {
   );
 }
 
-/** Returns the named file, or all files below the named folder whose extension is `.feature` in any letter case. */
+/** Returns the named file, the matches of a glob, or the files below a folder that end in `.feature` in any case. */
 function filesOf(feature: string): string[] {
   const place = withoutLines(feature);
   const found = statSync(path.resolve(projectRoot, place), { throwIfNoEntry: false });
-  if (found === undefined || path.basename(place).startsWith('@')) return [];
+  if (path.basename(place).startsWith('@')) return [];
+  if (found === undefined) return globSync(place, { cwd: projectRoot }).filter((file) => file.endsWith('.feature'));
   if (!found.isDirectory()) return [place];
   const names = globSync('**/*.[Ff][Ee][Aa][Tt][Uu][Rr][Ee]', { cwd: path.resolve(projectRoot, place) });
   return names.map((name) => path.join(place, name));
-}
-
-/**
- * Throws `SetupError` if a feature file has the wrong extension or CR line ends. Cucumber would skip or crash on the
- * former, and read the latter as one line.
- */
-function assertGherkinFile(file: string): void {
-  if (!/\.(feature|md)$/.test(file)) throw new SetupError(`${file}: rename the file so that it ends in .feature.`);
-  const content = readInputFile(path.resolve(projectRoot, file), inputLimits.deploymentBytes);
-  if (Buffer.isBuffer(content) && /\r(?!\n|$)/.test(new TextDecoder(encodingOf(content)).decode(content)))
-    throw new SetupError(`${file} has CR line ends: save it with LF or CRLF.`);
 }
 
 async function withoutScenario(feature: string): Promise<SetupError> {

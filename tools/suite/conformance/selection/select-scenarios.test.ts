@@ -23,18 +23,17 @@ test('a single scenario does not narrow its file or folder, if that is named too
   assert.equal(await count(`${first}:2`, second), 3);
 });
 
-test('a feature file in UTF-16 is rejected with a message about its encoding', async () => {
-  await using folder = await temporaryFolder();
-  const file = path.join(folder.path, 'wide.feature');
-  writeFileSync(file, '\ufeffFeature: wide\n', 'utf16le');
-  await assert.rejects(selectScenarios([file], null), /wide\.feature is in UTF-16: save it as UTF-8\.$/);
-});
-
 test('a feature that Cucumber would skip or misread is rejected, also in a folder', async () => {
   const text = 'Feature: x\nScenario: y\nWhen the master is killed\n';
   const cases = [
     ['x.FEATURE', text, /x\.FEATURE: rename the file/],
     ['x.feature', text.replaceAll('\n', '\r'), /x\.feature has CR line ends/],
+    ['x.feature', Buffer.from(`\ufeff${text}`, 'utf16le'), /x\.feature has another encoding.*save it as UTF-8/],
+    ['x.feature', Buffer.from(text.replace('y', '\xb2\xe2\xca\xd4'), 'latin1'), /GBK: save it as UTF-8/],
+    ['x.feature', text.replace('Scenario: ', 'Scenario：'), /x\.feature:2: the keyword ends in a full-width colon/],
+    ['x.feature', text.replace('When ', 'When\u00a0'), /x\.feature:3: the step has a no-break/],
+    ['x.feature', text.replace('is ', 'is\u3000'), /x\.feature:3: the step has a no-break/],
+    ['x.feature', text + '#'.repeat(2 ** 20), /x\.feature: it is larger than the limit of 1 MiB/],
   ] as const;
   for (const [name, content, message] of cases) {
     await using folder = await temporaryFolder();

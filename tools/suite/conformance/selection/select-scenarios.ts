@@ -2,9 +2,6 @@ import path from 'node:path';
 import { parse } from '@cucumber/tag-expressions';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { loadConfiguration, loadSources } from '../runner/cucumber.ts';
-import { encodingOf } from '../../../base/input/decoded.ts';
-import { readInputFile } from '../../../base/input/input-file.ts';
-import { inputLimits } from '../../../base/input/input-limits.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { isMostlyWaitingScenario } from '../../../lab/settings/waiting.ts';
 import { type DefinedScenario, scenariosOfFile } from '../../report/scenarios/scenario-ids.ts';
@@ -30,7 +27,7 @@ export async function selectScenarios(features: readonly string[], tags: string 
   const { runConfiguration } = await loadConfiguration({ file: false, provided }, environment);
   const { plan, errors } = await loadSources(runConfiguration.sources, environment);
   const [error] = errors;
-  if (error) throw new SetupError(whyUnreadable(error.uri) ?? `${error.uri}:${error.location.line}: ${error.message}`);
+  if (error) throw new SetupError(`${error.uri}:${error.location.line}: ${error.message}`);
   const defined = new Map([...new Set(plan.map(({ uri }) => uri))].map((uri) => [uri, scenariosOfFile(uri)]));
   return plan
     .map(({ uri, location }) => defined.get(uri)!.find(({ line }) => line === location.line)!)
@@ -49,16 +46,6 @@ async function withoutCoveredLines(features: readonly string[]): Promise<string[
     (feature) =>
       whole.includes(feature) || !covered.has(path.resolve(projectRoot, feature.replace(lineSuffixPattern, ''))),
   );
-}
-
-/**
- * Explains why a feature file cannot be read, or returns null if it is readable UTF-8. Cucumber reads every feature as
- * UTF-8, and would quote the raw bytes of any other file in its error.
- */
-function whyUnreadable(uri: string): string | null {
-  const content = readInputFile(path.resolve(projectRoot, uri), inputLimits.deploymentBytes);
-  if (!Buffer.isBuffer(content)) return `Cannot read ${uri}: ${content.why}.`;
-  return encodingOf(content) === 'utf-8' ? null : `${uri} is in UTF-16: save it as UTF-8.`;
 }
 
 /**
