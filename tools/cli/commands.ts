@@ -19,11 +19,6 @@ export interface SwitchlabCommand {
 
 type Example = readonly [line: string, what: string, output?: 'for programs'];
 
-interface CommandGroup {
-  readonly title: string;
-  readonly commands: readonly SwitchlabCommand[];
-}
-
 const bin = '../../reference-impl/bin';
 /** Returns a sample's path relative to the working folder, against which servers resolve their files. */
 const sample = (file: string) => path.relative(process.cwd(), path.join(projectRoot, 'configs/samples', file));
@@ -174,7 +169,6 @@ const testing: readonly SwitchlabCommand[] = [
     examples: [
       ['compare before after', 'what has changed between the runs named before and after'],
       ['merge shard-1 shard-2 --name whole', 'merge two shards into one report'],
-      ['durations whole', 'balance shards by the durations of this run'],
     ],
   },
   {
@@ -278,15 +272,15 @@ const developing: readonly SwitchlabCommand[] = [
   },
 ];
 
-export const commandGroups: readonly CommandGroup[] = [
-  { title: 'Start here', commands: main },
-  { title: 'Operate a cluster', commands: operating },
-  { title: 'Look for bugs, and work with results', commands: testing },
-  { title: 'Run a cluster for your tests', commands: running },
-  { title: 'Develop Switchlab', commands: developing },
-];
+const others = [...operating, ...testing, ...running];
+const named = (...names: string[]) => names.map((name) => others.find((command) => command.name === name)!);
 
-export const switchlabCommands: readonly SwitchlabCommand[] = commandGroups.flatMap((group) => group.commands);
+/** The commands that the overview describes, by heading. It only names the rest, and omits those of developers. */
+export const describedCommands = { 'Start here': main, 'Also useful': named('doctor', 'cluster', 'list') } as const;
+
+export const userCommands: readonly SwitchlabCommand[] = [...main, ...others];
+
+export const switchlabCommands: readonly SwitchlabCommand[] = [...userCommands, ...developing];
 
 export function renderExamples({ name, examples }: SwitchlabCommand): string {
   const lines = examples.map(([line, what, output]) => {

@@ -54,8 +54,11 @@ test('the files named in help examples exist', () => {
 test('switchlab without a command lists the commands; an unknown command gets a suggestion and exit code 3', async () => {
   const none = await switchlab();
   assert.equal(none.exitCode, 0);
-  for (const { name } of switchlabCommands) assert.match(none.stdout, new RegExp(`^  ${name} `, 'm'));
-  assert.deepEqual(none.stdout.match(/(?<=^ {2})[a-z]+/gm)?.slice(0, 3), ['conformance', 'matrix', 'rehearse']);
+  const described = none.stdout.match(/(?<=^ {2})[a-z]+(?= {2})/gm)!;
+  assert.deepEqual(described, ['conformance', 'matrix', 'rehearse', 'doctor', 'cluster', 'list']);
+  const listed = [...described, .../Other commands:\n(.*?)\n\n/s.exec(none.stdout)![1].match(/\w+/g)];
+  const omitted = switchlabCommands.map(({ name }) => name).filter((name) => !listed.includes(name));
+  assert.deepEqual(omitted, ['bench', 'simulate']);
   assert.equal((await switchlab('--help')).stdout, none.stdout);
   const wrong = await switchlab('conformnce', '--target', 'reference');
   assert.equal(wrong.exitCode, 3);

@@ -2,9 +2,17 @@ import path from 'node:path';
 import { Command } from 'commander';
 import { tolerateClosedOutput } from '../lab/machine/closed-output.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
+import { wrapWithIndent } from '../base/text/wrap.ts';
 import { moduleExtension } from '../base/paths/project-root.ts';
-import { commandGroups, switchlabCommands, renderExamples, type SwitchlabCommand } from './commands.ts';
+import {
+  describedCommands,
+  switchlabCommands,
+  userCommands,
+  renderExamples,
+  type SwitchlabCommand,
+} from './commands.ts';
 import { rejectNpmConsumedOptions } from './options/taken-by-npm.ts';
+import { helpColumns } from './program.ts';
 import { versionText } from './version.ts';
 import { exitOnSystemErrors } from '../lab/machine/uncaught-errors.ts';
 
@@ -62,6 +70,8 @@ function missingFolder(): never {
 }
 
 function printCommandOverview(typed: string | undefined): void {
+  const described = Object.values(describedCommands).flat();
+  const others = userCommands.filter((command) => !described.includes(command)).map(({ name }) => name);
   const program = new Command('switchlab')
     .description(
       "Tests Apache RocketMQ's controller mode against its documentation, tests old and new releases together, and rehearses upgrades.",
@@ -72,15 +82,19 @@ function printCommandOverview(typed: string | undefined): void {
     .option('--output <folder>', 'for every command: folder for results (default: test-results)')
     .addHelpText(
       'after',
-      `\nFor example: ${switchlabCommand('conformance', '--target apache:latest --tags @guide')}` +
+      `\nOther commands:\n  ${wrapWithIndent(others.join(', '), helpColumns - 2, '  ')}\n` +
+        `\nFor example: ${switchlabCommand('conformance', '--target apache:latest --tags @guide')}` +
         `\nFor a command's options and more examples: ${switchlabCommand('conformance', '--help')}`,
     )
     .helpCommand(false)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 3));
-  for (const { title, commands: groupCommands } of commandGroups) {
+  for (const [title, groupCommands] of Object.entries(describedCommands)) {
     program.commandsGroup(`${title}:`);
     for (const { name, about } of groupCommands) program.command(name).description(about);
   }
+  // Commander suggests only visible commands for a misspelled one.
+  const isMisspelled = typed !== undefined && !typed.startsWith('-');
+  for (const name of others) program.command(name, { hidden: !isMisspelled });
   if (typed === undefined) program.outputHelp();
   else program.parse([typed], { from: 'user' });
 }

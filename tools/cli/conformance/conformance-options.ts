@@ -189,20 +189,25 @@ export const conformanceProgram = createCommandParser('conformance')
     `print report.json at the end, and everything else on standard error: ${silentCommandLine('conformance', '--json')}`,
   )
   .helpOption('-h, --help')
-  .optionsGroup('Options for developing Switchlab:')
   .addOption(
     new Option(
       '--lab-defect <name>',
       "inject a known defect into Switchlab's own server (upper case) or Apache RocketMQ, to check that the tests detect it",
-    ).choices([...labDefectNames, ...apacheDefectNames]),
+    )
+      .choices([...labDefectNames, ...apacheDefectNames])
+      .hideHelp(),
   )
-  .option(
-    '--planted [names]',
-    'mutation test: run features on Switchlab\'s own server, or on an Apache --target, with planted defects, each of which must be detected. "guide", a setting or a statement selects violations of the deployment guide',
+  .addOption(
+    new Option(
+      '--planted [names]',
+      'mutation test: run features on Switchlab\'s own server, or on an Apache --target, with planted defects, each of which must be detected. "guide", a setting or a statement selects violations of the deployment guide',
+    ).hideHelp(),
   )
-  .option(
-    '--track-record [ids]',
-    'run the scenarios of known issues on an affected and a fixed release, and record the results (default: issues without a recorded result). With --fixes: three times with and without each fix',
+  .addOption(
+    new Option(
+      '--track-record [ids]',
+      'run the scenarios of known issues on an affected and a fixed release, and record the results (default: issues without a recorded result). With --fixes: three times with and without each fix',
+    ).hideHelp(),
   )
   .addHelpText(
     'after',
