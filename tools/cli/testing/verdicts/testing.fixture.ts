@@ -16,7 +16,7 @@ const drillCases = casesOf('drill', [
   {
     when: 'the broker loses its log at a restart',
     outcome: 'failed',
-    says: /^Result: Messages were lost/m,
+    says: /^Result: The broker failed the drill: /m,
     isSlow: true,
     run: (folder) =>
       inChildWithJson(folder, ['drill', '--moments', '1', '--target', scriptedTarget(folder, forgetsItsLog)]),
