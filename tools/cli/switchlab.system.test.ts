@@ -56,7 +56,7 @@ test('switchlab without a command lists the commands; an unknown command gets a 
   assert.equal(none.exitCode, 0);
   const described = none.stdout.match(/(?<=^ {2})[a-z]+(?= {2})/gm)!;
   assert.deepEqual(described, ['conformance', 'matrix', 'rehearse', 'doctor', 'cluster', 'list']);
-  const listed = [...described, .../Other commands:\n(.*?)\n\n/s.exec(none.stdout)![1].match(/\w+/g)];
+  const listed = [...described, .../Other commands:\n(.*?)\n\n/s.exec(none.stdout)![1]!.match(/\w+/g)!];
   const omitted = switchlabCommands.map(({ name }) => name).filter((name) => !listed.includes(name));
   assert.deepEqual(omitted, ['bench', 'simulate']);
   assert.equal((await switchlab('--help')).stdout, none.stdout);

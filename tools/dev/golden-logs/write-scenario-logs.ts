@@ -11,7 +11,7 @@ import { seededRandom } from '../../../reference-impl/base/random.ts';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { scenarioEvidenceFolder } from '../../lab/run/evidence-folder.ts';
-import { parseStoredEvent } from '../../lab/run/timeline.ts';
+import { migrateEvent } from '../../lab/run/migration/timeline.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { effectiveTagExpression } from '../../suite/conformance/request.ts';
 import { readJournal } from '../../suite/conformance/resume/journal.ts';
@@ -90,7 +90,7 @@ async function writeScenarioLogs(runs: readonly string[]): Promise<void> {
     if (!existsSync(folder) || globSync('*.log', { cwd: folder }).length === 0) continue;
     const logs = `${id.replaceAll('/', '--')}.tar.br`;
     archives.set(logs, await archiveOf(folder, startedMs));
-    const timeline = readJsonLines<object>(path.join(folder, 'timeline.ndjson')).map(parseStoredEvent);
+    const timeline = readJsonLines<object>(path.join(folder, 'timeline.ndjson')).map(migrateEvent);
     scenarios.push({
       id,
       logs,

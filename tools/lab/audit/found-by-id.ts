@@ -3,7 +3,7 @@ import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import { messageLedgerKey } from '../judge/history/contents.ts';
-import { type Delivery, groupBy, type Violation, violationsFromRows } from '../judge/history/ledger.ts';
+import { type Delivery, type Violation, violationsFromRows } from '../judge/history/ledger.ts';
 import { defaultSettingsOfRole } from '../settings/overridden-settings.ts';
 import { isStillAtOffset } from '../assertions/messages/found-by-key.ts';
 import { currentSettings, type WatchedGroup, type WatchedServer } from '../assertions/group/watched-group.ts';
@@ -58,7 +58,7 @@ function nothingFor(thrown: unknown): StoredMessage | null {
 
 /** The first and the last message of each file. */
 function besideFileEnds(rows: readonly Delivery[], fileBytes: number): readonly Delivery[] {
-  const files = groupBy(rows, ({ physicalOffset }) => String(Math.floor(physicalOffset / fileBytes)));
+  const files = Map.groupBy(rows, ({ physicalOffset }) => String(Math.floor(physicalOffset / fileBytes)));
   const ends = [...files.values()].flatMap((file) => {
     const inOrder = file.sort((a, b) => a.physicalOffset - b.physicalOffset);
     return inOrder.length === 1 ? inOrder : [inOrder[0]!, inOrder.at(-1)!];

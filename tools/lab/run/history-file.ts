@@ -5,19 +5,17 @@
 //   {"$rows":[[first,count],…]}                             an array of objects, as ranges of that table
 //   {"$set":[…]}  {"$map":[[key,value],…]}  {"$number":"Infinity"}  {"$filter":"TAG"}      values that JSON lacks
 //
-// Version 1 is checks.ndjson.gz, whose lines are bare readings without a table. Version 2 has five readings instead of
-// `messages`. Senders record their acknowledgements in *.jsonl files at or below that folder, as rows with `key` and
+// Senders record their acknowledgements in *.jsonl files at or below that folder, as rows with `key` and
 // `"outcome":"SEND_OK"`.
 import path from 'node:path';
 import { appendFileSync, existsSync, globSync, readFileSync } from 'node:fs';
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import { type ConsumerFilterSpec, sqlFilter, tagFilter } from '../judge/invariants/filters.ts';
 import type { History, HistoryReading } from '../judge/judge.ts';
-import { convertVersion1Reading } from './old-readings.ts';
-import { convertToCurrentReading } from './old-message-readings.ts';
+import { convertVersion1Reading, version1FileName } from './migration/history-1.ts';
+import { convertToCurrentReading } from './migration/history-2.ts';
 
 export const historyFileName = 'history.ndjson.gz';
-export const oldHistoryFileName = 'checks.ndjson.gz';
 
 type Range = [first: number, count: number];
 
@@ -67,7 +65,7 @@ export class HistoryWriter {
 }
 
 export function readHistory(folder: string): History {
-  const old = Array.from(linesOf(path.join(folder, oldHistoryFileName)), (line) =>
+  const old = Array.from(linesOf(path.join(folder, version1FileName)), (line) =>
     convertToCurrentReading(convertVersion1Reading(decoded(line, []))),
   );
   const table: unknown[] = [];

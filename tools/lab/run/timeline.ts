@@ -26,23 +26,4 @@ export function createTimeline(file: string): Timeline {
   return { note, events, noteLogEnd: createLogEndRecorder(path.join(path.dirname(file), logEndsFile)) };
 }
 
-/**
- * Maps a characteristic field of each event to the event's kind. Earlier released versions wrote no `kind`, so it is
- * inferred from these fields when their files are read.
- */
-const kindByField = {
-  fault: 'fault',
-  process: 'process',
-  link: 'link',
-  namesrv: 'route',
-  controller: 'record',
-  broker: 'claim',
-  operator: 'request',
-} as const;
-
-export function parseStoredEvent(line: object): TimedEvent {
-  const [, kind] = Object.entries(kindByField).find(([field]) => field in line) ?? [];
-  return { kind, ...line } as TimedEvent;
-}
-
 export const discardEvent: TimelineRecorder = () => undefined;

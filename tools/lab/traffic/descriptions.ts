@@ -1,5 +1,5 @@
 // Describes the messages that a failed wait observed, as the clause after "Expected that …, but".
-import { type SendAttempt, groupBy } from '../judge/history/ledger.ts';
+import { type SendAttempt } from '../judge/history/ledger.ts';
 import { listText } from '../../base/text/list.ts';
 
 /**
@@ -8,7 +8,7 @@ import { listText } from '../../base/text/list.ts';
  */
 export function describeSends(rows: readonly SendAttempt[]): string {
   if (rows.length === 0) return 'no send was answered';
-  const groups = [...groupBy(rows, ({ outcome, code }) => `${outcome} ${code}`).values()];
+  const groups = [...Map.groupBy(rows, ({ outcome, code }) => `${outcome} ${code}`).values()];
   if (groups.length === 1)
     return `${rows.length === 1 ? 'a send' : `the last ${rows.length} sends`} ${describeOutcome(rows)}`;
   return `of the last ${rows.length} sends ${groups.map((group) => `${group.length} ${describeOutcome(group)}`).join(' and ')}`;

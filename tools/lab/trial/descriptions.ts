@@ -1,6 +1,5 @@
 // Describes the servers that a failed wait observed, by name, as the clause after "Expected that …, but".
 import type { ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
-import { groupBy } from '../judge/history/ledger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { NamesrvGroupView } from '../cluster/observer.ts';
 
@@ -52,5 +51,5 @@ export function describeControllerRecord(trial: HasCluster): (info: ReplicasInfo
 }
 
 function byAnswer<T>(views: readonly T[], server: (view: T) => string, answer: (view: T) => string): string {
-  return [...groupBy(views, answer)].map(([text, same]) => `${same.map(server).join(', ')} ${text}`).join('; ');
+  return [...Map.groupBy(views, answer)].map(([text, same]) => `${same.map(server).join(', ')} ${text}`).join('; ');
 }

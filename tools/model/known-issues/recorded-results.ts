@@ -12,7 +12,6 @@ import { memoizeByIdentity } from '../../base/memoized.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { sortNewestFirst } from './apache-releases.ts';
 import { buildSchemaFields, isStock } from './builds.ts';
-import { knownIssues } from './known-issue.ts';
 import {
   appendRecords,
   withErrorLocation,
@@ -116,17 +115,8 @@ const resultLine = z.strictObject({
 
 export type RecordedResult = z.output<typeof resultLine>;
 
-/**
- * Parses a result line, converting the old format. Old results have `lost` instead of `loss`, and were recorded as
- * passed if only the final audit found a loss and a known issue explains it.
- */
-export function parseRecordedResult({ lost, ...line }: { readonly lost?: unknown }): RecordedResult {
-  const result = resultLine.parse(line);
-  if (lost !== true) return result;
-  if (result.verdict === 'inconclusive') return { ...result, loss: 'unknown' };
-  if (result.verdict !== 'pass') return { ...result, loss: 'yes' };
-  const issues = result.noted?.filter((id) => knownIssues().some((issue) => issue.id === id && issue.harm === 'lost'));
-  return { ...result, verdict: 'deviates', steps: 'pass', issues, inAudit: issues, loss: 'yes' };
+export function parseRecordedResult(line: unknown): RecordedResult {
+  return resultLine.parse(line);
 }
 
 export type RecordedRun = z.output<typeof runLine> & {

@@ -2,7 +2,7 @@ import type { FailureDetails, FailureFields } from '../../base/failure.ts';
 import { isUnrealisticDamage } from '../../lab/actions/faults/store-damage.ts';
 import { isLoss, violationsInFailure } from '../../lab/judge/checks.ts';
 import { decisiveViolation } from '../report/text/reason.ts';
-import { failureDetailsOfResult, violationParts } from '../report/failure-details.ts';
+import { failureDetailsOfResult } from '../report/failure-details.ts';
 import { capitalized, withFullStop } from '../report/text/plain-failure.ts';
 import { splitMessageAndJson } from '../report/text/readable-json.ts';
 import type { ScenarioResult } from '../report/types.ts';
@@ -57,7 +57,7 @@ export function scenarioFailureCause(scenario: ScenarioResult): FailureCause | n
     const { id } = violationsInFailure(failure).find((violation) => violation.check === check) ?? {};
     // Append the id for a loss, because findings are compared by text, and different losses found by one check differ
     // only in their id.
-    const text = `${check}: ${fingerprint(violationParts(violation).summary)}${id !== undefined && isLoss({ check }) ? ` (${id})` : ''}`;
+    const text = `${check}: ${fingerprint(violation.summary)}${id !== undefined && isLoss({ check }) ? ` (${id})` : ''}`;
     return { text, isKnown: false, check, key: { kind: 'violation', check, ...(id === undefined ? {} : { id }) } };
   }
   const { kind, id, fields: { missing, ...fields } = {} } = failure;

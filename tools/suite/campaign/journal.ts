@@ -9,15 +9,14 @@ import { severityRank } from '../report/text/reason.ts';
 import { type AllowedLossCounts, countAllowedLosses } from './allowed-losses.ts';
 import type { FailureCause, CauseKey } from './cause.ts';
 import { type FailoverCost, failoverCostsIn } from './cost.ts';
-import { inCurrentWording } from './former-causes.ts';
 import type { LoneLossCounts } from './gate/lone-losses.ts';
 import type { TimedProgress } from './progress.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import type { FaultSet } from './simulated/vocabulary.ts';
 import type { RoundWriteOutage } from './simulated/write-stops.ts';
-import { parseOldAction, oldFindingCheck } from '../report/old-formats.ts';
-import { type Action, stepText } from './action.ts';
+import { migrateAction, migrateEntry, migrateFinding, type StoredAction } from './migration/journal.ts';
+import { stepText } from './action.ts';
 
 /**
  * The maximum number of schedules to rerun for one flaky finding. A limit is needed because no schedule reliably
@@ -162,7 +161,7 @@ export class CampaignJournal {
     this.#entriesFile = path.join(folder, 'played.ndjson');
     this.#findingsFile = path.join(folder, 'findings.json');
     this.#rerunsFile = path.join(folder, 'reruns.ndjson');
-    this.entries = (linesIn(this.#entriesFile) as JournalEntry[]).map(withPresentCause);
+    this.entries = (linesIn(this.#entriesFile) as JournalEntry[]).map(migrateEntry);
     this.reruns = linesIn(this.#rerunsFile) as Rerun[];
     this.findings = existsSync(this.#findingsFile) ? findingsIn(this.#findingsFile) : [];
   }
@@ -268,9 +267,6 @@ export class CampaignJournal {
   }
 }
 
-/** An action as stored. `step` is its text, for human readers. Files of earlier versions have only `step` and `at`. */
-type StoredAction = (Action | { readonly kind?: undefined; readonly at: string | null }) & { readonly step: string };
-
 /** A `JSON.stringify` replacer that converts a schedule to its stored form, in which the actions are called `acts`. */
 function toStored(_key: string, value: unknown): unknown {
   if (!hasList(value, 'actions')) return value;
@@ -281,9 +277,7 @@ function toStored(_key: string, value: unknown): unknown {
 function fromStored(_key: string, value: unknown): unknown {
   if (!hasList(value, 'acts')) return value;
   const { acts, ...rest } = value as { readonly acts: readonly StoredAction[] };
-  const actionOf = ({ step, ...action }: StoredAction) =>
-    action.kind === undefined ? { ...parseOldAction(step), at: action.at } : action;
-  return { ...rest, actions: acts.map(actionOf) };
+  return { ...rest, actions: acts.map(migrateAction) };
 }
 
 function hasList(value: unknown, key: string): boolean {
@@ -291,15 +285,7 @@ function hasList(value: unknown, key: string): boolean {
 }
 
 function findingsIn(file: string): CampaignFinding[] {
-  const stored = JSON.parse(readFileSync(file, 'utf8'), fromStored) as (Omit<CampaignFinding, 'check'> &
-    Partial<CampaignFinding>)[];
-  return stored.map((finding) =>
-    Object.assign(
-      { check: oldFindingCheck(finding.cause) },
-      finding,
-      finding.key ? {} : { cause: inCurrentWording(finding.cause) },
-    ),
-  );
+  return (JSON.parse(readFileSync(file, 'utf8'), fromStored) as CampaignFinding[]).map(migrateFinding);
 }
 
 function linesIn(file: string): unknown[] {
@@ -310,11 +296,4 @@ function linesIn(file: string): unknown[] {
   truncateSync(file, end);
   const lines = bytes.toString('utf8', 0, end).split('\n').slice(0, -1);
   return lines.map((line) => JSON.parse(line, fromStored) as unknown);
-}
-
-function withPresentCause(entry: JournalEntry): JournalEntry {
-  const { cause } = entry;
-  return cause === null || cause.isKnown || cause.key
-    ? entry
-    : { ...entry, cause: { ...cause, text: inCurrentWording(cause.text) } };
 }

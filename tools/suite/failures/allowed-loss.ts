@@ -22,7 +22,7 @@ export function withAllowedLossFailed(result: ScenarioResult, stranded: number):
   const failed: ScenarioResult = {
     ...result,
     steps,
-    broken: [...result.broken, { check, text, summary: text }],
+    broken: [...result.broken, { check, text, summary: text, examples: [] }],
     verdict: 'fail',
     deviation: null,
     ...failureFieldsOf(result.verdict === 'fail' ? failedSteps(steps)[0]! : step),

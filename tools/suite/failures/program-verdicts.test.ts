@@ -14,14 +14,14 @@ import { conformanceExitCode } from '../conformance/verdict/exit-code.fixture.ts
 import { readRecording, replay, restore } from '../conformance/fixture/recording.ts';
 import { programRowOf, programTableView } from './program-table.ts';
 import { reportedViolation } from '../report/message-verdict.ts';
-import { readHistory, oldHistoryFileName, HistoryWriter, historyFileName } from '../../lab/run/history-file.ts';
+import { readHistory, HistoryWriter, historyFileName } from '../../lab/run/history-file.ts';
 
 async function replayed(name: string, change = (evidence: ProgramEvidence) => evidence) {
   await using folder = await temporaryFolder();
   const recording = readRecording(`program-${name}`);
   const place = restore(recording, folder.path);
   const evidence = change(readHistory(place).readings[0] as ProgramEvidence);
-  for (const file of [historyFileName, oldHistoryFileName]) rmSync(path.join(place, file), { force: true });
+  rmSync(path.join(place, historyFileName));
   new HistoryWriter(place).append(evidence);
   const { messages, violations } = judgeProgram(evidence);
   const result = replay(recording, folder.path);

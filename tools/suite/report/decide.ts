@@ -64,9 +64,7 @@ export function isProvenFailure(run: Failed & Pick<ScenarioResult, 'verdict'>): 
   const hasLoss = violationsInFailure(details).some(
     (violation) => isLoss(violation) && violation.dependsOnTiming !== true,
   );
-  // An old result has only a sentence, which does not say whether the failure was lateness.
-  const isWrong = run.failureDetails !== undefined && isWrongValue(details);
-  return hasLoss || isSafetyFailure(details) || isWrong || serverExitCause(details) === 'by itself';
+  return hasLoss || isSafetyFailure(details) || isWrongValue(details) || serverExitCause(details) === 'by itself';
 }
 
 /**

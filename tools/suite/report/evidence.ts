@@ -4,10 +4,9 @@ import type { SendAttempt, Violation } from '../../lab/judge/history/ledger.ts';
 import type { OverriddenSetting } from '../../lab/settings/overridden-settings.ts';
 import { scenarioEvidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { type ClientRecovery, recoveryFile } from '../../lab/run/recovery.ts';
-import { parseStoredEvent } from '../../lab/run/timeline.ts';
+import { migrateEvent } from '../../lab/run/migration/timeline.ts';
 import { violationsFile } from '../../lab/run/violations.ts';
 import { withMessageVerdict, reportedViolation } from './message-verdict.ts';
-import { withExitFlag } from './old-formats.ts';
 import type { LedgerSummary, ScenarioResult } from './types.ts';
 import type { TimedEvent } from '../../lab/judge/history/events.ts';
 import { readHistory } from '../../lab/run/history-file.ts';
@@ -32,7 +31,7 @@ export function readEvidence(runFolder: string, { evidence }: ScenarioResult): S
   if (!existsSync(folder)) return null;
   return {
     folder,
-    timeline: readJsonLines<object>(path.join(folder, 'timeline.ndjson')).map(parseStoredEvent).map(withExitFlag),
+    timeline: readJsonLines<object>(path.join(folder, 'timeline.ndjson')).map(migrateEvent),
     attempts: readJsonLines<SendAttempt>(path.join(folder, 'attempts.jsonl')),
     violations: (readJson(path.join(folder, violationsFile)) as Violation[] | null) ?? [],
     logs: logsIn(folder),

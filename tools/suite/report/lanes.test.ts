@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildTimelineLanes, scenarioTimeSpan } from './lanes.ts';
-import { withExitFlag } from './old-formats.ts';
 import { sendDensity } from './send-density.ts';
 import type { ScenarioResult } from './types.ts';
 import type { TimedEvent } from '../../lab/judge/history/events.ts';
@@ -48,7 +47,15 @@ test('a process lane shows starting, running, paused and killed states, but not 
     ['started', 4000],
     ['SIGKILL', 7000],
   ] as const;
-  const lane = lanes(seen.map(([what, atMs]) => withExitFlag({ kind: 'process', process, what, atMs }))).get(process)!;
+  const lane = lanes(
+    seen.map(([what, atMs]) => ({
+      kind: 'process',
+      process,
+      what,
+      atMs,
+      isExit: what.startsWith('ended') || undefined,
+    })),
+  ).get(process)!;
   assert.deepEqual(
     lane.bars.map(({ kind, fromMs, toMs }) => [kind, fromMs, toMs]),
     [

@@ -186,15 +186,14 @@ function gapIn({ account: messages, lacksAnswer, unproved }: HistoryVerdict): st
   return lacksAnswer ? 'The log of an in-sync replica could not be read.' : null;
 }
 
-/** Converts a violation to its form in `report.json`. Evidence from earlier versions has no `summary`. */
+/** Converts a violation to its form in `report.json`. */
 export function reportedViolation({
   check,
   text,
-  summary,
+  summary = text,
   singular,
   rows,
 }: Violation): ScenarioResult['broken'][number] {
-  if (summary === undefined) return { check, text };
   const examples = summary === text ? [] : exampleRows(rows);
   return { check, text, summary, ...(singular === undefined ? {} : { singular }), examples };
 }

@@ -253,7 +253,7 @@ export class CucumberMessageCollector {
     };
   }
 
-  /** The failure details that a step attached. Empty for a passed step, and for messages of earlier versions. */
+  /** The failure details that a step attached. Empty for a passed step. */
   #detailsOf(step: StepFinished): { readonly failureDetails?: FailureDetails } {
     const { exception } = step.testStepResult;
     if (exception !== undefined && isScenarioError(exception))

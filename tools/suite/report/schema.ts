@@ -214,9 +214,9 @@ export const scenarioSchema = z
         z.strictObject({
           check: z.string(),
           text: z.string(),
-          summary: z.string().optional().describe('The field text without its example rows.'),
+          summary: z.string().describe('The field text without its example rows.'),
           singular: z.string().optional().describe('The field summary without its count, if the count is 1.'),
-          examples: z.array(z.string()).optional().describe('The rows in text, each as JSON.'),
+          examples: z.array(z.string()).describe('The rows in text, each as JSON.'),
         }),
       )
       .describe(

@@ -1,4 +1,4 @@
-import { groupBy, queueName } from '../../judge/history/ledger.ts';
+import { queueName } from '../../judge/history/ledger.ts';
 import { offsetCopyMs, checkConsumerOffsets, hasRequiredOffsets } from '../../judge/invariants/consumer-offsets.ts';
 import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -29,7 +29,7 @@ export async function awaitOffsetsCopied(trial: Trial): Promise<void> {
 export async function assertCommittedOffsetsKept(trial: Trial): Promise<void> {
   const { traffic, options, observe } = trial;
   // The consumer group moves to a new master queue by queue, with its next polls.
-  const queues = () => [...groupBy(traffic.ledger.progress, queueName).values()];
+  const queues = () => [...Map.groupBy(traffic.ledger.progress, queueName).values()];
   const poll = () => queues().map((rows) => rows.filter(({ what }) => what === 'found').length);
   const all = (masters: readonly number[]) => masters.length > 0 && masters.every((count) => count > 1);
   await until(

@@ -1,4 +1,3 @@
-import { groupBy } from '../../judge/history/ledger.ts';
 import type { SendAttempt, MasterObservation } from '../../judge/history/ledger.ts';
 import { checkMasterEpochMonotone, checkOneMasterPerEpoch } from '../../judge/invariants/replicas.ts';
 import { formatHost } from '../../../../reference-impl/message/host.ts';
@@ -161,7 +160,7 @@ export function assertOneMasterPerEpoch(trial: Trial): void {
     [...checkOneMasterPerEpoch(observations), ...checkMasterEpochMonotone(observations)],
     trial.options.evidenceFolder,
   );
-  const epochs = groupBy(observations, ({ masterEpoch }) => String(masterEpoch));
+  const epochs = Map.groupBy(observations, ({ masterEpoch }) => String(masterEpoch));
   const sources = (rows: typeof observations) => new Set(rows.map(({ source }) => source)).size;
   const text = [...epochs].map(([epoch, rows]) => `${epoch} by ${sources(rows)} sources`);
   trial.observe('epochs seen', epochs.size, `epochs with a master: ${text.join(', ')}`);

@@ -3,7 +3,6 @@ import { PropertyName, findProperty, propertyPattern } from '../../../../referen
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import {
   type MessageAlteration,
-  groupBy,
   type SendRow,
   type SendKind,
   type ServedMessage,
@@ -141,7 +140,7 @@ export function checkContentsKept(sends: readonly SendRow[], rows: readonly Serv
   if (altered.length === 0) return [];
   const texts = new Map(sends.map((send) => [send.key, messageKindText(send)]));
   const byKey = new Map(altered.filter(({ key }) => texts.has(key)).map((row) => [row.key, row]));
-  const groups = [...groupBy(byKey.values(), ({ key, altered }) => `${texts.get(key)} arrived ${altered}`)];
+  const groups = [...Map.groupBy(byKey.values(), ({ key, altered }) => `${texts.get(key)} arrived ${altered}`)];
   return groups
     .sort(([, a], [, b]) => b.length - a.length)
     .flatMap(([how, group]) => {

@@ -250,17 +250,6 @@ export function deliverySpan(rows: readonly Delivery[]): [first: number, last: n
   return [times[0]!, times.at(-1)!];
 }
 
-export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const row of rows) {
-    const key = keyOf(row);
-    const group = groups.get(key);
-    if (group) group.push(row);
-    else groups.set(key, [row]);
-  }
-  return groups;
-}
-
 /** The fields by which a violation is classified and matched with known issues. */
 type Marks = Pick<Violation, 'id' | 'fields' | 'keys' | 'dependsOnTiming' | 'isOvertaken' | 'deliveredMs'>;
 
@@ -348,5 +337,5 @@ export function physicalOffsetOf(row: Partial<Pick<Delivery & SendAttempt, 'phys
 
 /** Returns the rows that repeat the key of an earlier row. */
 export function repeatedRows<Row extends { readonly key: string }>(rows: readonly Row[]): Row[] {
-  return [...groupBy(rows, ({ key }) => key).values()].flatMap((same) => same.slice(1));
+  return [...Map.groupBy(rows, ({ key }) => key).values()].flatMap((same) => same.slice(1));
 }

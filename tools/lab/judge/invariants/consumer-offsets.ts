@@ -1,5 +1,4 @@
 import {
-  groupBy,
   type ConsumerProgress,
   queueName,
   type Violation,
@@ -51,7 +50,7 @@ export interface OffsetHandover {
 }
 
 export function requiredOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): OffsetHandover[] {
-  const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
+  const queues = Map.groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
   return [...queues.values()].flatMap(masterships).flatMap(({ before, found }) => {
     const due = progressDue(before, calm);
     return due === null || due.committed === 0 ? [] : [{ found, ...due }];

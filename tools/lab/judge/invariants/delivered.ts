@@ -1,4 +1,4 @@
-import { type Delivery, deliverySpan, groupBy, type Violation, violation } from '../history/ledger.ts';
+import { type Delivery, deliverySpan, type Violation, violation } from '../history/ledger.ts';
 
 /**
  * Checks that brokers deliver only messages that no failover can truncate. Returns one violation for each broker that
@@ -14,7 +14,7 @@ export function checkDeliveredMessagesKept(
 ): Violation[] {
   const there = new Set(readable.map(({ key }) => key));
   const gone = given.filter((row) => !there.has(row.key) && !mayGo(row));
-  return [...groupBy(gone, giverOf)].map(([giver, rows]) => {
+  return [...Map.groupBy(gone, giverOf)].map(([giver, rows]) => {
     const count = new Set(rows.map(({ key }) => key)).size;
     const deliveredMs = deliverySpan(rows);
     // oxlint-disable-next-line no-restricted-globals -- formats a given time

@@ -1,4 +1,4 @@
-import { groupBy, keysOf, type ServedMessage, type Violation, violationsFromRows } from '../history/ledger.ts';
+import { keysOf, type ServedMessage, type Violation, violationsFromRows } from '../history/ledger.ts';
 import { masterTerms } from '../history/master-terms.ts';
 import { type MessageRows, isAnomalyTolerated } from '../history/messages-reading.ts';
 import type { GroupEvidence } from '../history/reading.ts';
@@ -12,7 +12,7 @@ export function checkStoredOnce(messages: MessageRows): Violation[] {
   const { sends, stored, followUps } = messages;
   const copiesByKey = copiesIn(stored);
   const repeatsFromMs = repeatsToleratedFrom(messages);
-  const excess = [...groupBy(sends, ({ key }) => key)].flatMap(([key, attempts]) => {
+  const excess = [...Map.groupBy(sends, ({ key }) => key)].flatMap(([key, attempts]) => {
     const send = attempts[0]!;
     const copies = copiesByKey.get(key) ?? [];
     const accepted = attempts.filter(({ outcome }) => outcome !== 'refused').length;
@@ -45,7 +45,7 @@ export function duplicatedKeys(stored: readonly ServedMessage[]): Set<string> {
  * The records of each message in the logs. A record counts once, however often and from whichever replica it was read.
  */
 function copiesIn(stored: readonly ServedMessage[]): Map<string, ServedMessage[]> {
-  const copies = groupBy(stored.filter(identifiesLogRecord), ({ key }) => key);
+  const copies = Map.groupBy(stored.filter(identifiesLogRecord), ({ key }) => key);
   for (const [key, rows] of copies)
     if (rows.length > 1) copies.set(key, [...new Map(rows.map((row) => [copyName(row), row])).values()]);
   return copies;

@@ -2,7 +2,6 @@ import {
   type SendAttempt,
   type Delivery,
   deliverySpan,
-  groupBy,
   queueName,
   type Violation,
   occurrenceViolations,
@@ -57,7 +56,7 @@ export function checkOrderWithinQueue(attempts: readonly SendAttempt[]): Violati
   // A stored but unacknowledged message may be truncated in a failover, and its offset reused.
   const acknowledged = attempts.filter(({ outcome, queueOffset }) => outcome === 'SEND_OK' && queueOffset !== null);
   const found: SendAttempt[][] = [];
-  for (const rows of groupBy(acknowledged, (row) => `${row.producer} in ${queueName(row)}`).values()) {
+  for (const rows of Map.groupBy(acknowledged, (row) => `${row.producer} in ${queueName(row)}`).values()) {
     const byOffset = rows.sort((a, b) => a.queueOffset! - b.queueOffset!);
     // Scan backwards: the earliest response among larger offsets must not precede the send at this offset.
     let earliest: SendAttempt | undefined;
@@ -118,7 +117,7 @@ export function checkAtAcknowledgedOffset(
   acknowledged: readonly SendAttempt[],
   stored: readonly Delivery[],
 ): Violation[] {
-  const rowsByKey = groupBy(stored, ({ key }) => key);
+  const rowsByKey = Map.groupBy(stored, ({ key }) => key);
   const moved = acknowledged.flatMap((send) => {
     const places = (rowsByKey.get(send.key) ?? []).map(queueOffsetName);
     const acknowledgedAt = queueOffsetName(send);

@@ -1,11 +1,11 @@
-import { groupBy, type Violation, violationsFromRows } from '../history/ledger.ts';
+import { type Violation, violationsFromRows } from '../history/ledger.ts';
 import type { MessageRows } from '../history/messages-reading.ts';
 
 /** Checks that no POP message is redelivered while invisible or after a timely ack. */
 export function checkPopRedeliveries({ followUps = [] }: MessageRows): Violation[] {
   const early: object[] = [];
   const again: object[] = [];
-  for (const [key, rows] of groupBy(followUps, (followUp) => followUp.key)) {
+  for (const [key, rows] of Map.groupBy(followUps, (followUp) => followUp.key)) {
     // The end of the message's invisible time. The latest value applies, because a change can also shorten that time.
     let invisibleUntilMs = 0;
     let isDone = false;

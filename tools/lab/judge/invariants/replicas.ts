@@ -1,7 +1,6 @@
 import {
   type ConfirmOffsetSample,
   type Delivery,
-  groupBy,
   type MasterObservation,
   type ReplicaLog,
   type Violation,
@@ -27,7 +26,7 @@ export function checkAcknowledgedInSyncReplicas(
 
 export function checkOneMasterPerEpoch(observations: readonly MasterObservation[]): Violation[] {
   const found: Violation[] = [];
-  for (const [epoch, rows] of groupBy(observations, (row) => `${row.brokerName} epoch ${row.masterEpoch}`)) {
+  for (const [epoch, rows] of Map.groupBy(observations, (row) => `${row.brokerName} epoch ${row.masterEpoch}`)) {
     const first = rows[0]!;
     const other = rows.find((row) => row.masterAddress !== first.masterAddress);
     if (other !== undefined) found.push(violation('one-master-per-epoch', `${epoch} has two masters`, [first, other]));
@@ -36,7 +35,7 @@ export function checkOneMasterPerEpoch(observations: readonly MasterObservation[
 }
 
 export function checkMasterEpochMonotone(observations: readonly MasterObservation[]): Violation[] {
-  const sources = groupBy(observations, (row) => `${row.brokerName} by ${row.source}`);
+  const sources = Map.groupBy(observations, (row) => `${row.brokerName} by ${row.source}`);
   return [...sources].flatMap(([source, rows]) => {
     const fall = firstDecrease(rows, ({ masterEpoch }) => masterEpoch);
     return fall === null ? [] : violation('master-epoch-monotone', `the master epoch of ${source} decreased`, fall);
@@ -44,7 +43,7 @@ export function checkMasterEpochMonotone(observations: readonly MasterObservatio
 }
 
 export function checkConfirmOffsetMonotone(samples: readonly ConfirmOffsetSample[]): Violation[] {
-  const roles = groupBy(samples, (row) => `${row.address} in epoch ${row.masterEpoch}`);
+  const roles = Map.groupBy(samples, (row) => `${row.address} in epoch ${row.masterEpoch}`);
   return [...roles].flatMap(([role, rows]) => {
     const fall = firstDecrease(rows, ({ confirmOffset }) => confirmOffset);
     return fall === null ? [] : violation('confirm-offset-monotone', `the confirm offset of ${role} decreased`, fall);

@@ -1,9 +1,9 @@
-import { groupBy, type Violation, violationsFromRows } from '../history/ledger.ts';
+import { type Violation, violationsFromRows } from '../history/ledger.ts';
 import type { MessageRows } from '../history/messages-reading.ts';
 
 /** Checks that a failed message is redelivered no earlier than its retry delay. Duplicates are allowed. */
 export function checkRetryDelay({ deliveries = [], followUps = [] }: MessageRows): Violation[] {
-  const failures = groupBy(
+  const failures = Map.groupBy(
     followUps.filter(({ what }) => what === 'failed'),
     ({ key }) => key,
   );

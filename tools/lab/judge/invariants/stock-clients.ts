@@ -1,4 +1,4 @@
-import { type SendAttempt, type Delivery, groupBy, type Violation, countedViolation } from '../history/ledger.ts';
+import { type SendAttempt, type Delivery, type Violation, countedViolation } from '../history/ledger.ts';
 import { checkStoredOnce } from './duplicates.ts';
 import {
   checkAtAcknowledgedOffset,
@@ -50,7 +50,7 @@ function withHiddenTries(attempt: SendAttempt): SendAttempt[] {
 
 function disturbances(attempts: readonly SendAttempt[], deliveries: readonly Delivery[]): Violation[] {
   const failed = attempts.filter(({ outcome }) => outcome !== 'SEND_OK');
-  const again = [...groupBy(deliveries, ({ key }) => key).values()].flatMap((rows) => rows.slice(1));
+  const again = [...Map.groupBy(deliveries, ({ key }) => key).values()].flatMap((rows) => rows.slice(1));
   return [
     ...(failed.length > 0
       ? [countedViolation('undisturbed', failed.length, 'sends failed although no master was lost', failed)]

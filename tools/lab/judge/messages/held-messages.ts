@@ -1,7 +1,7 @@
 // Tracks the delivery of messages that depend on a background service of the broker: timers, transactions, retries and
 // POP redeliveries.
 import { lostAfterOvertakenMs } from '../deadlines.ts';
-import { type MessageFollowUp, groupBy, keysOf, type SendRow } from '../history/ledger.ts';
+import { type MessageFollowUp, keysOf, type SendRow } from '../history/ledger.ts';
 import type { MessagesInput } from '../history/messages-reading.ts';
 import { deliveryKindOf, isAcknowledged } from '../history/rows.ts';
 import { messageQueueKey } from './master-read.ts';
@@ -29,7 +29,7 @@ export function deliveryProgressByKey({
 }: Pick<MessagesInput, 'sends' | 'stored' | 'followUps'>): Map<string, DeliveryProgress> {
   if (followUps === undefined) return new Map();
   const storedTimes = new Map(stored?.map(({ key, storedMs }) => [key, storedMs]));
-  const byKey = groupBy(followUps, ({ key }) => key);
+  const byKey = Map.groupBy(followUps, ({ key }) => key);
   const progress = (send: SendRow) => progressOfSend(send, byKey.get(send.key) ?? [], storedTimes.get(send.key));
   return new Map(sends.filter(isAcknowledged).map((send) => [send.key, progress(send)]));
 }

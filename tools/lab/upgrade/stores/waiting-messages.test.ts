@@ -4,7 +4,6 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
-import { groupBy } from '../../judge/history/ledger.ts';
 import { waitingMessagesIn, type WaitingMessageKind } from './waiting-messages.ts';
 
 const golden = new URL('../../../../golden/', import.meta.url);
@@ -27,7 +26,7 @@ for (const [archive, counts] of Object.entries(waiting)) {
     execFileSync('tar', ['-xzf', new URL(`${archive}.tar.gz`, golden).pathname, '-C', folder.path]);
     const root = path.join(folder.path, 'store');
     const { messages, isAll } = waitingMessagesIn(root);
-    const found = groupBy(messages, ({ kind }) => kind);
+    const found = Map.groupBy(messages, ({ kind }) => kind);
     assert.deepEqual(Object.fromEntries([...found].map(([kind, { length }]) => [kind, length])), counts);
     assert.ok(isAll && messages.every(({ key, topics }) => key.length >= 32 && !topics[0]!.startsWith('RMQ_SYS')));
     rmSync(path.join(root, 'consumequeue'), { recursive: true });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { parseStoredEvent } from '../../../lab/run/timeline.ts';
+import { migrateEvent } from '../../../lab/run/migration/timeline.ts';
 import type { ElectionCause, LoggedMasterTerm } from '../timeline/terms.ts';
 import type { Incident } from '../explain.ts';
 import type { TimedEvent, ControllerRecordEvent } from '../../../lab/judge/history/events.ts';
@@ -33,7 +33,7 @@ const restartMs = 40_000;
 /** Returns every master of every group from the lab's own timeline, with what the lab did to the previous master. */
 function mastersSeen(folder: string): SeenMaster[] {
   const lines = readFileSync(path.join(folder, 'timeline.ndjson'), 'utf8').trimEnd().split('\n');
-  const events = lines.map((line) => parseStoredEvent(JSON.parse(line) as object));
+  const events = lines.map((line) => migrateEvent(JSON.parse(line) as object));
   const seen: SeenMaster[] = [];
   for (const event of events) {
     if (!isOfMaster(event)) continue;

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../lab/judge/history/ledger.ts';
 import { commitLogEndOfStore } from '../../../lab/upgrade/stores/closed-store.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
@@ -94,7 +93,7 @@ export async function copyUserStores(options: UserStoresOptions, signal: AbortSi
 
 /** Returns each group's pending messages, read from the replica with the longest log, which is the most up to date. */
 function pendingIn(brokers: CheckedStores['given']): GroupPendingMessages[] {
-  const groups = groupBy(brokers, ({ member }) => member.group!);
+  const groups = Map.groupBy(brokers, ({ member }) => member.group!);
   return [...groups].flatMap(([group, stores]) => {
     const ends = stores.map(({ from }) => commitLogEndOfStore(from));
     const { server, from } = stores[ends.indexOf(Math.max(...ends))]!;

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { displayPath } from '../../../base/paths/user-folder.ts';
 import { type CheckName, violationsInFailure } from '../../../lab/judge/checks.ts';
 import { auditStep, failedSteps, markStepFailed, failureFieldsOf } from '../../report/decide.ts';
-import { failureDetailsOfStep, violationParts } from '../../report/failure-details.ts';
+import { failureDetailsOfStep } from '../../report/failure-details.ts';
 import { renderHtml } from '../../report/html/page.ts';
 import { checkDescriptions } from '../../report/text/check-descriptions.ts';
 import { describeFailure } from '../../report/text/plain-failure.ts';
@@ -98,7 +98,7 @@ function failureLines(step: StepResult, { broken }: ScenarioResult): string[] {
   const checks = new Set(violationsInFailure(details).map(({ check }) => check));
   const violations = [...checks].flatMap((check) => broken.find((violation) => violation.check === check) ?? []);
   const ofCheck = violations.map((violation) => {
-    const { summary, singular, examples } = violationParts(violation);
+    const { summary, singular, examples } = violation;
     const row = readableJson(examples[0] ?? '');
     const example = row === '' || row.length > valueLengthMax ? '' : ` (first: ${row})`;
     const expected = checkDescriptions[violation.check as CheckName]?.[0] ?? `the check "${violation.check}" passes`;

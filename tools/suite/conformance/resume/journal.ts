@@ -11,6 +11,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { displayPath } from '../../../base/paths/user-folder.ts';
 import { secretFileOptions } from '../../../lab/access/home-files.ts';
 import { readJsonLines } from '../../report/evidence.ts';
+import { migrateResult } from '../../report/migration/results.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import type { ConformanceRequest } from '../request.ts';
 
@@ -66,7 +67,9 @@ export function readJournal(runFolder: string): Journal {
     first: first.part,
     last: entries.findLast((entry) => 'part' in entry)!.part,
     parts: spans.length,
-    results: entries.filter((entry) => 'result' in entry),
+    results: entries
+      .filter((entry) => 'result' in entry)
+      .map(({ result, isRerun }) => ({ result: migrateResult(result), isRerun })),
     durationMs: Math.round(spans.reduce((sum, { fromMs, untilMs }) => sum + untilMs - fromMs, 0)),
   };
 }

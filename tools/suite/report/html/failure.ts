@@ -1,6 +1,5 @@
 import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
-import { violationParts } from '../failure-details.ts';
 import type { FailurePoint } from '../failure.ts';
 import { failureReasonOf } from '../text/reason.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
@@ -29,9 +28,7 @@ export function renderCause(scenario: ScenarioResult, { step }: FailurePoint): H
 /** The verdict names one violation, so a scenario with several lists them all. */
 function renderViolations({ broken }: ScenarioResult): Html {
   if (broken.length < 2) return noHtml;
-  const items = broken.map(
-    (violation) => html`<li><code>${violation.check}</code>: ${violationParts(violation).summary}</li>`,
-  );
+  const items = broken.map((violation) => html`<li><code>${violation.check}</code>: ${violation.summary}</li>`);
   return html`<p>Violated checks:</p><ul>${items}</ul>`;
 }
 

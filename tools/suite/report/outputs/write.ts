@@ -5,7 +5,7 @@ import { decodeText } from '../../../base/input/decoded.ts';
 import { observeCell, readCompatibilityTable } from '../compatibility.ts';
 import { renderAnnotations, renderStepSummary } from './github.ts';
 import { renderHtml } from '../html/page.ts';
-import { withNotedIssues } from '../known-issues.ts';
+import { migrateReport } from '../migration/results.ts';
 import { renderJUnit } from './junit.ts';
 import { reportName } from '../text/report-name.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
@@ -59,7 +59,7 @@ export function readReport(place: string): { readonly report: RunReport; readonl
         : `was written by another version of Switchlab (schema ${String(report.schema)})`;
     throw new SetupError(`${file} ${found}. Run the scenarios again to get a new one.`);
   }
-  return { report: { ...report, scenarios: report.scenarios.map(withNotedIssues) }, folder: path.dirname(file) };
+  return { report: migrateReport(report), folder: path.dirname(file) };
 }
 
 function parseReport(file: string): RunReport | null {
@@ -91,7 +91,7 @@ export function readOtherReports(folder: string, report: RunReport): RunReport[]
     const known = best.get(name);
     const isBetter =
       known === undefined || cells > known.cells || (cells === known.cells && isNewer(other, known.other));
-    if (name !== reportName(report) && cells > 0 && isBetter) best.set(name, { other, cells });
+    if (name !== reportName(report) && cells > 0 && isBetter) best.set(name, { other: migrateReport(other), cells });
   }
   return [...best.values()].map(({ other }) => other);
 }

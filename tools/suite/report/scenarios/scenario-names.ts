@@ -1,8 +1,6 @@
-import { scenarioIdByOldTitle } from './former-titles.ts';
-
 /** Identifies a scenario in a feature file. Each outline row has its own line. */
 export interface NamedScenario {
-  /** Absent if the scenario has no `@id:` tag, and in reports of earlier versions. */
+  /** Absent if the scenario has no `@id:` tag. */
   readonly id?: string;
   readonly uri: string;
   readonly line: number;
@@ -27,7 +25,7 @@ export function withStableKeys<S extends NamedScenario>(
     const nth = (seen.get(`${uri}: ${name}`) ?? 0) + 1;
     seen.set(`${uri}: ${name}`, nth);
     const title = nth === 1 ? name : `${name} (${nth})`;
-    return [id ?? scenarioIdByOldTitle(uri, title) ?? `${uri}: ${title}`, scenario] as const;
+    return [id ?? `${uri}: ${title}`, scenario] as const;
   });
 }
 

@@ -9,7 +9,7 @@ import { failureEntry, labEntries } from '../logs/lab-entries.ts';
 import { type MergedLog, mergeLogs } from '../logs/merged-log.ts';
 import { withRoutineAfterRoleChanges } from '../logs/routine-symptoms.ts';
 import { readServerLogs } from '../logs/server-logs.ts';
-import { failureDetailsOfStep, violationParts } from '../failure-details.ts';
+import { failureDetailsOfStep } from '../failure-details.ts';
 import { isLoss, violationsInFailure } from '../../../lab/judge/checks.ts';
 import { failedSteps } from '../decide.ts';
 import { describeFailure, withFullStop } from '../text/plain-failure.ts';
@@ -89,6 +89,6 @@ function failedCheck(scenario: ScenarioResult, hasLoss: boolean) {
  */
 function seenText(details: FailureDetails, { verdict, broken }: ScenarioResult): string {
   const violation = broken.find(({ text }) => details.message.includes(text));
-  if (violation !== undefined) return `It finds: ${withFullStop(violationParts(violation).summary)}`;
+  if (violation !== undefined) return `It finds: ${withFullStop(violation.summary)}`;
   return describeFailure(verdict === 'inconclusive' ? details : { ...details, busy: undefined }).text;
 }

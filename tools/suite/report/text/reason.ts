@@ -2,11 +2,9 @@ import { failedSteps, isPrecondition } from '../decide.ts';
 import { type CheckName, isSafetyViolation, violationsInFailure } from '../../../lab/judge/checks.ts';
 import { checkDescriptions } from './check-descriptions.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
-import { failureDetailsOfResult, failureDetailsOfStep, violationParts } from '../failure-details.ts';
-import { parseOldDeviation } from '../old-formats.ts';
+import { failureDetailsOfResult, failureDetailsOfStep } from '../failure-details.ts';
 import { capitalized, withFullStop, type ReadableFailure, describeFailure } from './plain-failure.ts';
 import { readableJson, valueLengthMax } from './readable-json.ts';
-import { readRequirements } from '../scenarios/requirements.ts';
 import type { ScenarioResult, StepResult } from '../types.ts';
 
 export interface FailureReason extends ReadableFailure {
@@ -21,10 +19,7 @@ export interface FailureReason extends ReadableFailure {
 export function failureReasonOf(scenario: ScenarioResult): FailureReason | null {
   const { verdict, deviation, failure } = scenario;
   if (verdict === 'pass') return null;
-  if (deviation !== null) {
-    const text = knownIssue(deviation);
-    return { symptom: null, expected: null, seen: text, text, data: failure };
-  }
+  if (deviation !== null) return { symptom: null, expected: null, seen: deviation, text: deviation, data: failure };
   const decisive = decisiveViolation(scenario);
   if (decisive !== undefined) return ofViolation(scenario, decisive);
   const failed = failedStep(scenario);
@@ -121,21 +116,13 @@ function actionsBeforeFailure(scenario: ScenarioResult): string[] {
 
 /** The first row of a violation, if it is short enough for a sentence. */
 function exampleOf(violation: ScenarioResult['broken'][number]): string {
-  const [row = '', ...others] = violationParts(violation).examples;
+  const [row = '', ...others] = violation.examples;
   const example = readableJson(row);
   return example === '' || example.length > valueLengthMax ? '' : ` (${others.length > 0 ? 'first: ' : ''}${example})`;
 }
 
 /** Summarizes a violation, using the singular wording if it has only one row. */
 function whatBroke(violation: ScenarioResult['broken'][number]): string {
-  const { summary, singular } = violationParts(violation);
+  const { summary, singular } = violation;
   return singular ?? summary;
-}
-
-function knownIssue(deviation: string): string {
-  const old = parseOldDeviation(deviation);
-  if (old === null) return deviation;
-  const all = readRequirements().flatMap(({ requirements }) => requirements);
-  const text = all.find(({ id }) => id === old.requirement)?.text;
-  return text === undefined ? deviation : `Not true in ${old.releases}: ${withFullStop(text)}`;
 }

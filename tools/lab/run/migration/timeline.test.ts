@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseStoredEvent } from './timeline.ts';
+import { migrateEvent } from './timeline.ts';
 
 test('the kind of an event is inferred for timelines of released versions', () => {
   const lines = [
@@ -13,7 +13,13 @@ test('the kind of an event is inferred for timelines of released versions', () =
     { atMs: 7, operator: 'electMaster broker-a-1', group: 'broker-a' },
   ];
   assert.deepEqual(
-    lines.map((line) => parseStoredEvent(line).kind),
+    lines.map((line) => migrateEvent(line).kind),
     ['fault', 'process', 'link', 'route', 'record', 'claim', 'request'],
   );
+});
+
+test('an exit in an old timeline is marked as one', () => {
+  const event = (what: string) => ({ kind: 'process', process: 'broker-a-0', what, atMs: 1 }) as const;
+  assert.deepEqual(migrateEvent(event('ended, SIGKILL')), { ...event('ended, SIGKILL'), isExit: true });
+  assert.deepEqual(migrateEvent(event('SIGKILL')), event('SIGKILL'));
 });

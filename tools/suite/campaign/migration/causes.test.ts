@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { formerPhrases, inCurrentWording } from './former-causes.ts';
+import { formerPhrases, inCurrentWording } from './causes.ts';
 
 test('a cause stored in an old wording is converted to the current wording', () => {
   assert.equal(

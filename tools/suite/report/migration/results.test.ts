@@ -4,15 +4,17 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'yaml';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { builtInScenarios } from './scenario-ids.ts';
-import { withStableKeys } from './scenario-names.ts';
+import { builtInScenarios } from '../scenarios/scenario-ids.ts';
+import { migrateReport } from './results.ts';
 
 test('scenarios in an old report get their ids, even if two had the same title', () => {
   const uri = 'features/replication/acknowledgement.feature';
   const old = [60, 45].map((line) => ({ uri, line, name: 'a slave freezes' }));
+  const stored = { failure: null, deviation: null, steps: [], broken: [], observations: [] };
+  const scenarios = [...old, { uri: 'my.feature', line: 3, name: 'mine' }].map((named) => Object.assign(named, stored));
   assert.deepEqual(
-    withStableKeys([...old, { uri: 'my.feature', line: 3, name: 'mine' }]).map(([key]) => key),
-    ['all-ack-waits-for-slave', 'all-ack-withholds-delivery', 'my.feature: mine'],
+    migrateReport({ scenarios } as never).scenarios.map(({ id }) => id),
+    ['all-ack-withholds-delivery', 'all-ack-waits-for-slave', undefined],
   );
 });
 

@@ -1,9 +1,6 @@
-// Earlier releases of Switchlab stored some facts only as sentences. This file parses them, and is the only file that
-// matches on Switchlab's own wording. Its patterns describe stored data, so they must not change when current messages
-// do.
-import { type FailureDetails, describeFailover } from '../../base/failure.ts';
-import type { FaultName } from '../../lab/faults/faults.ts';
-import type { TimedEvent } from '../../lab/judge/history/events.ts';
+// Earlier releases of Switchlab stored some facts only as sentences. The patterns that parse them describe stored data,
+// so they must not change when current messages do.
+import { type FailureDetails, describeFailover } from '../../../base/failure.ts';
 
 const errorClass = /^([A-Z]\w*(?:Error|Failure|Exit)|Error|Inconclusive|Unsupported|NotYet): /;
 const stackFrames = /\n\s+at [^]*$/;
@@ -62,11 +59,6 @@ export function parseOldViolation(text: string): { summary: string; singular?: s
   return { summary, ...(singular === summary ? {} : { singular }), examples };
 }
 
-/** Adds `isExit` to a process exit from an old timeline, which has only a text such as `ended, SIGKILL`. */
-export function withExitFlag(event: TimedEvent): TimedEvent {
-  return event.kind === 'process' && event.what.startsWith('ended') ? { ...event, isExit: true } : event;
-}
-
 /**
  * Parses a deviation of version 0.1.0, such as `CTL-REG-01, >=5.3.2 <=5.3.3, fixed in 5.3.4 (#9403)`. Null for other
  * formats.
@@ -76,49 +68,4 @@ export function parseOldDeviation(deviation: string): { requirement: string; rel
   if (requirement === undefined) return null;
   const releases = rest!.replace(/>=([\d.]+) <=([\d.]+)/, '$1 to $2').replace(/>=([\d.]+)/, '$1 and later');
   return { requirement, releases };
-}
-
-/**
- * Extracts the violated check from the cause of an old campaign finding, which has no `check` field. Returns null for
- * another kind of failure.
- */
-export function oldFindingCheck(cause: string): string | null {
-  return /^([a-z-]+): /.exec(cause)?.[1] ?? null;
-}
-
-const faultsByText: Readonly<Record<string, FaultName>> = {
-  'is killed': 'killed',
-  'are killed': 'killed',
-  'is terminated': 'terminated',
-  'are terminated': 'terminated',
-  'is paused': 'paused',
-  'are paused': 'paused',
-  'loses power': 'power-loss',
-  'lose power': 'power-loss',
-  'is disconnected': 'disconnected',
-  'cannot reach the controllers': 'no-controllers',
-  'receives nothing from the controllers': 'no-answers',
-  'cannot reach the brokers': 'no-brokers',
-  'has a slow network': 'slow-network',
-  'has network jitter': 'jitter',
-  'has a network that splits packets': 'small-packets',
-  'has a slow disk': 'slow-disk',
-  'has a full disk': 'full-disk',
-  'has a clock that jumps': 'clock-jump',
-};
-const faultStep = new RegExp(`^(.+?) (${Object.keys(faultsByText).join('|')})(?: together)?(?: for (\\d+) ms)?$`);
-
-/**
- * Parses the step text of a campaign action without `kind`. An unrecognized step becomes a command and is run verbatim.
- */
-export function parseOldAction(step: string) {
-  const [, who, text, ms] = faultStep.exec(step) ?? [];
-  if (who !== undefined) {
-    const durationMs = ms === undefined ? null : Number(ms);
-    return { kind: 'fault', who: who.split(' and '), fault: faultsByText[text!]!, durationMs } as const;
-  }
-  const [, subject, verb] = /^(.+) (restarts|is upgraded|comes? back)$/.exec(step) ?? [];
-  if (subject === undefined) return { kind: 'command', command: step } as const;
-  const kind = verb === 'restarts' ? 'restart' : verb === 'is upgraded' ? 'upgrade' : 'recovery';
-  return { kind, who: subject } as const;
 }

@@ -1,7 +1,10 @@
 // Converts history readings of format version 1. These hold some conclusions, which are kept where the observations
 // behind them were not saved.
-import type { GroupEvidence, LossAllowance } from '../judge/history/reading.ts';
-import { keyRows } from '../judge/history/ledger.ts';
+import type { GroupEvidence, LossAllowance } from '../../judge/history/reading.ts';
+import { keyRows } from '../../judge/history/ledger.ts';
+
+/** Its lines are bare readings, without a table of rows. */
+export const version1FileName = 'checks.ndjson.gz';
 
 interface OldReading {
   readonly type: string;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseOldFailure, parseOldViolation, withExitFlag } from './old-formats.ts';
-import { describeFailure } from './text/plain-failure.ts';
+import { parseOldFailure, parseOldViolation } from './sentences.ts';
+import { describeFailure } from '../text/plain-failure.ts';
 
 // The texts are as released versions wrote them. Do not adapt them to today's messages.
 const stack = '\n    at until (until.ts:1:1)';
@@ -63,10 +63,4 @@ test('an old violation with a count of one gets a singular form', () => {
     texts.map((text) => parseOldViolation(text).singular),
     ['once a master sent a group back', 'messages are lost', undefined, undefined],
   );
-});
-
-test('an exit in an old timeline is marked as one', () => {
-  const event = (what: string) => ({ kind: 'process', process: 'broker-a-0', what, atMs: 1 }) as const;
-  assert.deepEqual(withExitFlag(event('ended, SIGKILL')), { ...event('ended, SIGKILL'), isExit: true });
-  assert.deepEqual(withExitFlag(event('SIGKILL')), event('SIGKILL'));
 });

@@ -1,6 +1,6 @@
 // Converts histories of format versions 1 and 2, which have five types of message readings. Each becomes a `messages`
 // reading with the same evidence.
-import type { FailureFields } from '../../base/failure.ts';
+import type { FailureFields } from '../../../base/failure.ts';
 import {
   type Delivery,
   type MessageFollowUp,
@@ -8,12 +8,12 @@ import {
   type SendRow,
   type SendKind,
   type ServedMessage,
-} from '../judge/history/ledger.ts';
-import type { MessageRows, MessagesReading, ToleratedAnomaly } from '../judge/history/messages-reading.ts';
-import type { MasterStanding } from '../judge/history/reading.ts';
-import { withoutRepeatedReads } from '../judge/invariants/messages.ts';
-import type { HistoryReading } from '../judge/judge.ts';
-import { withoutOffsets } from '../judge/history/rows.ts';
+} from '../../judge/history/ledger.ts';
+import type { MessageRows, MessagesReading, ToleratedAnomaly } from '../../judge/history/messages-reading.ts';
+import type { MasterStanding } from '../../judge/history/reading.ts';
+import { withoutRepeatedReads } from '../../judge/invariants/messages.ts';
+import type { HistoryReading } from '../../judge/judge.ts';
+import { withoutOffsets } from '../../judge/history/rows.ts';
 
 /** The fields that have the same names in the old formats and the current one. */
 type Common = Omit<MessagesReading, 'type' | 'sends' | 'stored'>;
