@@ -18,6 +18,6 @@ test('such a message must stay with allAckInSyncStateSet', () => {
 });
 
 test('such a message must keep its offset if no master was replaced after it was sent', () => {
-  const history = reading.group!.history.map((event) => ({ ...event, atMs: event.atMs - 1_000 }));
+  const history = reading.group!.history.map((event) => Object.assign({}, event, { atMs: event.atMs - 1_000 }));
   assert.ok(violated({ group: { ...reading.group, history } }).includes('one-value-per-place'));
 });
