@@ -57,9 +57,10 @@ test('scenarios get another attempt only if this run was complete and none of th
 });
 
 test('a planted defect that was missed fails, and one whose run was inconclusive gets another attempt', async () => {
-  const after = (verdict: string) => evaluate(plantedDefectJob('x'), 'planted-x', 1, { scenarios: [{ verdict }] });
+  const after = (verdict: string, code: number) =>
+    evaluate(plantedDefectJob('x'), 'planted-x', code, { scenarios: [{ verdict }] });
   assert.deepEqual(
-    [await after('pass'), await after('inconclusive')],
+    [await after('pass', 1), await after('inconclusive', 2)],
     [{ verdict: 'failed' }, { verdict: 'inconclusive' }],
   );
 });

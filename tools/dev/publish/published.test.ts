@@ -169,7 +169,7 @@ test('recorded results name existing scenarios and known issues', () => {
   }
 });
 
-test('a loss is unchanged only in the same phase, and at a similar size unless the same issues explain it', () => {
+test('a loss is unchanged only in the same phase, and at a similar size', () => {
   const lost = (loss: object, ending?: string) => ({
     verdict: 'deviates',
     issues: ['one'],
@@ -182,7 +182,7 @@ test('a loss is unchanged only in the same phase, and at a similar size unless t
   const inEnding = lost({ ending: 'killed' }, 'killed');
   const cases: [before: object, now: object, change: string][] = [
     [lost({ step: 5 }), lost({ step: 5, count: 60 }), 'unchanged'],
-    [lost({ step: 5, count: 33 }), lost({ step: 5, count: 1619 }), 'unchanged'],
+    [lost({ step: 5, count: 33 }), lost({ step: 5, count: 1619 }), 'larger-loss'],
     [lost({ step: 5 }), { ...lost({ step: 5, count: 182 }), issues: ['two'], inAudit: ['two'] }, 'new-failure'],
     [{ ...lost({ step: 5 }), ...unexplained }, { ...lost({ step: 5, count: 60 }), ...unexplained }, 'unchanged'],
     [{ ...lost({ step: 5 }), ...unexplained }, { ...lost({ step: 5, count: 182 }), ...unexplained }, 'new-failure'],

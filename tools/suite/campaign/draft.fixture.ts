@@ -26,7 +26,14 @@ export const scenario = {
     step('Outcome', 'no acknowledged message is lost', 6, 'FAILED'),
   ],
   failure: 'ConditionFailure: no-acknowledged-loss: 2 messages are lost',
-  broken: [{ check: 'no-acknowledged-loss', text: '2 messages of @somebody in <b> are lost: {"key":"```"}' }],
+  broken: [
+    {
+      check: 'no-acknowledged-loss',
+      text: '2 messages of @somebody in <b> are lost: {"key":"```"}',
+      summary: '2 messages of @somebody in <b> are lost',
+      examples: ['{"key":"```"}'],
+    },
+  ],
   asked: [
     { of: 'broker', key: 'initAuthenticationUser', value: '{"username":"a|b","password":"geheim"}', default: '' },
   ],

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
+import { migrateReport } from '../migration/results.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { fixtureReport } from '../fixture/run.ts';
 import { renderCause } from '../html/failure.ts';
@@ -62,7 +63,7 @@ test('a report is read from any path and in UTF-16, and a folder without one get
   assert.deepEqual(readOtherReports(path.join(folder.path, 'no results yet'), report), []);
   const file = path.join(folder.path, 'saved.json');
   writeFileSync(file, Buffer.from(`\ufeff${JSON.stringify(report)}`, 'utf16le'));
-  assert.deepEqual(readReport(file).report, report);
+  assert.deepEqual(readReport(file).report, migrateReport(report));
   mkdirSync(path.join(folder.path, 'matrix'));
   assert.throws(() => readReport(path.join(folder.path, 'matrix')), /matrix has no report\.json\. For a matrix/);
 });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { migrateResult } from '../migration/results.ts';
 import {
   type SendAttempt,
   occurrenceViolations,
@@ -227,7 +228,7 @@ test("a deviation in the format of version 0.1.0 is explained with its requireme
   const known = { ...failing('x', assertion('y')), verdict: 'deviates' as const };
   const deviation = 'CTL-REG-01, >=5.3.2 <=5.3.3, fixed in 5.3.4 (#9403)';
   assert.match(
-    verdictReasonText({ ...known, deviation }),
+    verdictReasonText(migrateResult({ ...known, deviation })),
     /^Not true in 5\.3\.2 to 5\.3\.3, fixed in 5\.3\.4 \(#9403\): \w.*\.$/,
   );
 });
