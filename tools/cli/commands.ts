@@ -54,13 +54,13 @@ const main: readonly SwitchlabCommand[] = [
     about: 'tries an upgrade on copies of your files and data, and writes a runbook',
     examples: [
       [
-        `${samplePath('production-4.9')} --from 4.9.7 --to 5.5.1 --dry-run`,
-        'a sample: every step of its upgrade, without starting anything',
+        'conf/ --from 4.9.7 --to 5.5.1 --dry-run',
+        `every step, without starting anything. Try ${samplePath('production-4.9')}`,
       ],
-      ['conf/ --goal nameservers --from 4.9.7 --to 5.5.1 --dry-run', 'the same for your files and another goal'],
+      ['conf/ --goal nameservers --from 4.9.7 --to 5.5.1 --dry-run', 'the same for another goal'],
       ['conf/ --from 4.9.7 --to 5.5.1', 'your cluster, on real Apache releases'],
       ['conf/ --controller new/*.conf --from 4.9.7 --to 5.5.1', 'migrate to controller mode, on real Apache releases'],
-      ['conf/ --from 4.9.7 --to 5.5.1 --store broker-a-0.conf=/backup/a-0/store', 'with a copy of a store'],
+      ['conf/ --from 4.9.7 --to 5.5.1 --store a-0.conf=copy/store', 'with a copy of a store'],
     ],
   },
 ];
@@ -73,7 +73,7 @@ const operating: readonly SwitchlabCommand[] = [
     examples: [
       [`${samplePath('production')} --version 5.5.1`, 'a sample: the files of all machines in one folder'],
       ['collected/ --version 5.5.1 --hosts-by-folder', 'a folder for each machine: collected/mq-1/broker.conf'],
-      ['--namesrv n.conf --controller c.conf --broker a-0.conf --version 5.5.1', 'single files'],
+      ['--namesrv n.conf --broker a-0.conf --version 5.5.1', 'single files'],
       ['conf/ --version 5.5.1 broker=5.1.0', 'a different release for each role'],
       ['conf/ --version 5.5.1 --store a-0.conf=/data/rocketmq/store', 'also check the identity and epochs in a store'],
       ['--live 127.0.0.1:9876 --version 5.5.1', 'a running cluster, read-only'],

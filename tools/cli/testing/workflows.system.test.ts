@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
+import { conformanceProgram } from '../conformance/conformance-options.ts';
 import { execa } from 'execa';
 import { parse } from 'yaml';
 import { parseShard } from '../options/arguments.ts';
@@ -72,6 +73,8 @@ test('workflows and actions pass only options that the commands support', async 
   const known = [await help('report', 'merge')];
   for (const script of ['conformance', 'matrix', 'campaign', 'drill']) known.push(await help(script));
   known.push((await startCommand(['reference-impl/simulation/replicas/run.ts', '--help'])).stdout);
+  // The help omits the options for developers.
+  known.push(...conformanceProgram.options.map(({ long }) => `${long} `));
   const localSteps = steps.filter(({ run }) => !run?.startsWith('gh '));
   const jobs = [...workflows.values()].flatMap((workflow) => Object.values(workflow.jobs));
   const lines = [...localSteps.map(({ run }) => run), ...jobs.flatMap(({ strategy }) => strategy?.matrix.command)];

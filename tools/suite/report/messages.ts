@@ -248,18 +248,19 @@ export class CucumberMessageCollector {
       // A hook that switches to the simulated clock can end before it began.
       durationMs: Math.max(0, toMs(step.testStepResult.duration)),
       message: step.testStepResult.message ?? null,
-      ...details,
-      ...(hasFailed ? { verdict: verdictOfFailure(exception, details.failureDetails, isOverloaded) } : {}),
+      ...(hasFailed && {
+        // Cucumber's own failures, such as the timeout of a step, attach no details.
+        failureDetails: details ?? { kind: 'error', message: exception?.message ?? status },
+        verdict: verdictOfFailure(exception, details, isOverloaded),
+      }),
     };
   }
 
-  /** The failure details that a step attached. Empty for a passed step. */
-  #detailsOf(step: StepFinished): { readonly failureDetails?: FailureDetails } {
+  #detailsOf(step: StepFinished): FailureDetails | undefined {
     const { exception } = step.testStepResult;
     if (exception !== undefined && isScenarioError(exception))
-      return { failureDetails: { kind: 'invalid-scenario', message: describeScenarioError(exception) } };
-    const failureDetails = this.#failures.get(stepKey(step));
-    return failureDetails === undefined ? {} : { failureDetails };
+      return { kind: 'invalid-scenario', message: describeScenarioError(exception) };
+    return this.#failures.get(stepKey(step));
   }
 }
 
