@@ -45,10 +45,11 @@ export async function failOverTwice(trial: Trial, avoids: TriggerAvoidanceCheck)
   for (const fault of [canBeCutOff(trial, avoids) ? 'disconnected' : 'killed', 'killed'] as const) {
     await write(trial);
     await awaitCaughtUp(trial);
+    const master = await trial.master();
     // Replication connections were just broken, so wait until a slave is in sync again.
     await until('another replica can take over', () => hasSuccessor(trial), Boolean, trial.within('switch'));
     const before = await queuesOfMaster(trial, queues);
-    await replace(trial, fault);
+    await replace(trial, master, fault);
     queues = await queuesOfMaster(trial, before);
     found.push(...damagedQueueViolations(before, queues, 'when another replica has taken over'));
     found.push(...(await checkLookupByKey(watchedGroup(trial))));
@@ -66,14 +67,14 @@ export async function failAndRestoreMaster(trial: Trial, avoids: TriggerAvoidanc
   const { cluster } = trial;
   await write(trial);
   if (trial.isElected) await awaitCaughtUp(trial);
+  const master = await trial.master();
   const look = () => trial.isElected && hasSuccessor(trial);
   if (await until('the controllers report the SyncStateSet', look, () => true, trial.within('switch'))) {
     // Disconnect the master only with `allAckInSyncStateSet`, because only then is a disconnected master forbidden to
     // acknowledge sends. Otherwise kill it, which is faster.
-    const waitsForAll = isSettingTrue(cluster.configOf(await trial.master()).allAckInSyncStateSet);
-    return await replace(trial, waitsForAll && canBeCutOff(trial, avoids) ? 'disconnected' : 'killed');
+    const waitsForAll = isSettingTrue(cluster.configOf(master).allAckInSyncStateSet);
+    return await replace(trial, master, waitsForAll && canBeCutOff(trial, avoids) ? 'disconnected' : 'killed');
   }
-  const master = await trial.master();
   await cluster.hit(master, 'killed', true);
   await assertNoStaleRoutes(trial);
   await cluster.mend(master);
@@ -96,9 +97,12 @@ function canBeCutOff(trial: Trial, avoids: TriggerAvoidanceCheck): boolean {
   return false;
 }
 
-async function replace(trial: Trial, fault: FaultName): Promise<void> {
+/**
+ * @param master the master from before a successor was seen. One that has been elected since is alone in the
+ * SyncStateSet, so nobody could replace it.
+ */
+async function replace(trial: Trial, master: PlannedServer, fault: FaultName): Promise<void> {
   const { cluster } = trial;
-  const master = await trial.master();
   await cluster.hit(master, fault, true);
   if (fault === 'disconnected') await write(trial, master);
   const isOther = async () => (await cluster.observer.master(trial.group)).name !== master.name;
