@@ -29,7 +29,7 @@ const program = createCommandParser('explain')
   .option('--json', 'print the result as JSON')
   .addHelpText(
     'after',
-    '\nTimes are shown as in the logs.\nExit codes: 0 no fault remains, 1 a likely cause or an error in the settings, 2 a cause or a loss is uncertain, 3 the input is not a log.',
+    '\nTimes are shown as in the logs.\nExit codes: 0 the logs are explained, 2 an error is unexplained or a file unread, 3 the input is not a log.',
   );
 
 /**

@@ -3,18 +3,10 @@ import type { Incident } from './explain.ts';
 import { hasOutage } from './timeline/timeline.ts';
 
 /**
- * Fails if the logs show a fault that is not over, or the settings have an error. Logs can suggest a loss, but cannot
- * show that the messages were acknowledged, so a possible loss is undecided.
+ * Passes if the logs were read and explained. It never fails: a fault is what the user asks about, and logs cannot show
+ * that a lost message had been acknowledged.
  */
-export function incidentVerdict(incident: Incident): Verdict {
-  const { causes, groups, otherFindings, otherLosses, traces, errors, problems, recognizedFiles } = incident;
-  const certainties = new Set(causes.map(({ certainty }) => certainty));
-  if (certainties.has('likely') || otherFindings.length > 0) return { outcome: 'failed' };
-  const doubts = [
-    certainties.has('possible'),
-    [...otherLosses, ...traces, ...groups.flatMap(({ losses }) => losses)].length > 0,
-    errors.length > 0 && causes.length === 0 && !groups.some(hasOutage),
-    problems.length > 0 || recognizedFiles === 0,
-  ];
-  return { outcome: doubts.includes(true) ? 'undecided' : 'passed' };
+export function incidentVerdict({ causes, groups, errors, problems, recognizedFiles }: Incident): Verdict {
+  const isUnexplained = errors.length > 0 && causes.length === 0 && !groups.some(hasOutage);
+  return { outcome: isUnexplained || problems.length > 0 || recognizedFiles === 0 ? 'undecided' : 'passed' };
 }

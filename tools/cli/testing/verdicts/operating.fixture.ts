@@ -116,7 +116,7 @@ const explainCases: readonly CommandCase[] = [
   },
   {
     when: 'the logs show a likely cause',
-    outcome: 'failed',
+    outcome: 'passed',
     says: /^Result: The logs show a likely cause\./m,
     run: () => withAndWithoutJson('explain.ts', [`${logs}/mistakes/store-locked-4.9.7`]),
   },

@@ -22,7 +22,7 @@ export function incidentResult(incident: Incident, verdict: Verdict, isVerbose: 
   const none = recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';
   const [answer = none, ...rest] = [...answers, ...lossLines(incident)];
   return {
-    verdict: [answer, ...conclusionOf(incident, verdict)].join(' '),
+    verdict: verdict.outcome === 'undecided' ? `${answer} The diagnosis is inconclusive.` : answer,
     evidence: [
       ...rest,
       ...quiet.map(groupSummary),
@@ -36,12 +36,6 @@ export function incidentResult(incident: Incident, verdict: Verdict, isVerbose: 
     ],
     next: nextStep(incident),
   };
-}
-
-/** What the first answer does not say about the verdict. A likely cause says it all. */
-function conclusionOf({ causes }: Incident, { outcome }: Verdict): string[] {
-  if (outcome === 'undecided') return ['The diagnosis is inconclusive.'];
-  return outcome === 'failed' && causes[0]?.certainty !== 'likely' ? ['A fault remains.'] : [];
 }
 
 const leads: Readonly<Record<Certainty, string>> = {

@@ -44,10 +44,7 @@ test('without a match, the repeated line is quoted and --cluster is offered, in 
 
 test('the short form leaves out the timeline and harmless lines, but no possible loss', async () => {
   const text = incidentText(await explain([path.join(projectRoot, 'golden/logs/5.3.3')], '5.3.3'));
-  assert.match(
-    text,
-    /truncated 16610 bytes[^]*^Result: broker-a had 2 failovers.* may have been lost\. A fault remains\.$/m,
-  );
+  assert.match(text, /truncated 16610 bytes[^]*^Result: broker-a had 2 failovers.* may have been lost\.$/m);
   assert.doesNotMatch(text, /joined the SyncStateSet|^Harmless/m);
   assert.ok(text.split('\n').length <= 25, text);
 });
