@@ -43,7 +43,7 @@ const featureCases = casesOf('conformance', [
     outcome: 'undecided',
     says: /Nothing was tested/,
     isSlow: true,
-    run: (folder) => withReports(folder, 'conformance', 'address-brokers-address-controllers'),
+    run: (folder) => withReports(folder, 'conformance', 'jraft-no-majority'),
   },
   {
     when: 'a dry run is sound',
@@ -70,7 +70,7 @@ const featureCases = casesOf('conformance', [
     outcome: 'undecided',
     says: /^inconclusive +replies-miss/m,
     isSlow: true,
-    run: (folder) => planted(folder, 'address-brokers-address-controllers'),
+    run: (folder) => planted(folder, 'jraft-no-majority'),
   },
 ]);
 

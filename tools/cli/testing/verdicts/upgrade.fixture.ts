@@ -81,10 +81,17 @@ export const upgradeCases: readonly VerdictCase[] = [
   },
   {
     command: 'rehearse',
-    when: 'a decision is open',
+    when: 'a sound dry run has open decisions',
+    outcome: 'passed',
+    says: /The plan is sound[^]*Settle the/,
+    run: (folder) => dryRun(folder, releases),
+  },
+  {
+    command: 'rehearse',
+    when: 'nothing names the present release',
     outcome: 'undecided',
     says: /Not ready yet/,
-    run: (folder) => dryRun(folder, releases),
+    run: (folder) => dryRun(folder, ['--to', '5.5.1']),
   },
   {
     command: 'rehearse',

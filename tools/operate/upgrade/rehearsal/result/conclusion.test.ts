@@ -25,9 +25,11 @@ test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ah
   for (const outcome of ['unfinished', 'stalled'] as const) assert.deepEqual(decide({}, outcome), notReady, outcome);
   for (const outcome of ['passed', 'not run'] as const) {
     for (const harm of ['dangers', 'mistakes']) assert.deepEqual(decide({ [harm]: ['one'] }, outcome), doNot, harm);
-    for (const open of ['risks', 'fixFirst', 'decisions'])
-      assert.deepEqual(decide({ [open]: ['one'] }, outcome), notReady, open);
+    for (const open of ['risks', 'fixFirst']) assert.deepEqual(decide({ [open]: ['one'] }, outcome), notReady, open);
   }
+  assert.deepEqual(decide({ decisions: ['one'] }, 'passed'), notReady);
+  assert.deepEqual(decide({ decisions: ['one'] }, 'not run'), ['after changes', 'passed', true]);
+  assert.deepEqual(decide({ decisions: ['one'], isReleaseAssumed: true }, 'not run'), notReady);
   assert.deepEqual(decide({ ownServer: { said: '', command: '' } }, 'passed'), notReady);
   const assumed = { mistakes: ['one'], isReleaseAssumed: true };
   assert.deepEqual(decide(assumed, 'not run'), ['after changes', 'undecided', false]);

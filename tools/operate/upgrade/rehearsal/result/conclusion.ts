@@ -51,9 +51,11 @@ export function decideWhetherToGoAhead(facts: ConclusionInput, outcome: Rehearsa
   const hasWindow = harm === undefined;
   const changes = openPoints(facts, outcome);
   const rehearse = t`Rehearse all steps on Apache RocketMQ.`;
-  if (changes.length === 0 && outcome === 'not run') {
+  // A dry run asks whether the steps are sound. It is also how users learn what they have to decide.
+  const isSound = !facts.isReleaseAssumed && openPoints({ ...facts, decisions: [] }, outcome).length === 0;
+  if (outcome === 'not run' && isSound) {
     const text = t`The plan is sound, as far as a dry run can tell. Before you go ahead:`;
-    return { outcome: 'passed', kind: 'after changes', hasWindow, text, changes: [rehearse] };
+    return { outcome: 'passed', kind: 'after changes', hasWindow, text, changes: [...changes, rehearse] };
   }
   if (outcome === 'not run' || facts.ownServer !== null) changes.push(rehearse);
   if (changes.length === 0)
