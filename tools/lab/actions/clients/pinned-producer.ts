@@ -81,7 +81,7 @@ export class PinnedProducer implements AsyncDisposable {
       if (thrown instanceof RefusedError) return [];
       throw thrown;
     });
-    const given = new Set((await drained).map(({ key }) => key));
+    const given = new Set((await this.#withoutAcknowledgement(sinceMs, drained)).map(({ key }) => key));
     const early = rows.find(({ key }) => given.has(key));
     if (early)
       throw new ConditionFailure(
