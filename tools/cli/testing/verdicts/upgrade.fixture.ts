@@ -84,7 +84,7 @@ export const upgradeCases: readonly VerdictCase[] = [
     when: 'a sound dry run has open decisions',
     outcome: 'passed',
     says: /The plan is sound[^]*Settle the/,
-    run: (folder) => dryRun(folder, releases),
+    run: (folder) => dryRun(folder, [...releases, '--goal', 'nameservers']),
   },
   {
     command: 'rehearse',
