@@ -84,7 +84,10 @@ export const upgradeCases: readonly VerdictCase[] = [
     when: 'a sound dry run has open decisions',
     outcome: 'passed',
     says: /The plan is sound[^]*Settle the/,
-    run: (folder) => dryRun(folder, [...releases, '--goal', 'nameservers']),
+    async run(folder) {
+      const sample = path.join(projectRoot, 'configs/samples/production-4.9');
+      return outputsOf(folder, await dryRunIn(folder, [sample, ...releases, '--json']));
+    },
   },
   {
     command: 'rehearse',
