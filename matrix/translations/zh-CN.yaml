@@ -1271,8 +1271,8 @@
   "第 {0} 至 {1} 步，共 {2} 步{3}{4}"
 "The controllers have a record from an earlier attempt, and the stores may have its epochs, with which a slave can erase its commit log. First carry out \"Set aside the files of controller mode\" and the entry after it, from the rollback in the runbook.":
   "Controller 中还有上一次尝试的记录，存储目录中也可能留有当时的 epoch，这会导致 Slave 清空自己的 CommitLog。请先执行操作手册回滚部分的“移走 Controller 模式的文件”及其下一项。"
-"WARNING: This runbook is from an older version of Switchlab. Its rollback is unsafe after a failover, and leaves files with which another upgrade can erase a commit log. Run rehearse --dry-run on your files from before the upgrade, and roll back with the new runbook.":
-  "警告：这份操作手册由旧版 Switchlab 生成。它的回滚在主备切换之后并不安全，而且会留下一些文件，使再次升级可能清空 CommitLog。请用升级前的文件运行 rehearse --dry-run，并按新的操作手册回滚。"
+"This runbook is from an older version of Switchlab. Its rollback is unsafe after a failover, and leaves files with which another upgrade can erase a commit log. Run rehearse --dry-run on your files from before the upgrade, and roll back with the new runbook.":
+  "这份操作手册由旧版 Switchlab 生成。它的回滚在主备切换之后并不安全，而且会留下一些文件，使再次升级可能清空 CommitLog。请用升级前的文件运行 rehearse --dry-run，并按新的操作手册回滚。"
 "First check that":
   "请先确认："
 "producers may still have their old routes":
@@ -1639,10 +1639,8 @@
   "除非该步骤本身失败，否则先确认："
 "Continue when":
   "满足以下条件后继续："
-"WARNING: A rollback can lose messages. First read \"To go back\" in runbook.html.":
-  "警告：回滚可能丢失消息。请先阅读 runbook.html 中的 \"To go back\"。"
-"WARNING: {0}":
-  "警告：{0}"
+"A rollback can lose messages. First read \"To go back\" in runbook.html.":
+  "回滚可能丢失消息。请先阅读 runbook.html 中的 \"To go back\"。"
 "Assuming that {0} is {1}.":
   "假定 {0} 是 {1}。"
 "another replica can become master":

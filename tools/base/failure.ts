@@ -29,7 +29,7 @@ export interface FailedWaitDetails {
    * to stay true.
    */
   readonly deadlineMs: number;
-  /** How long the wait actually lasted. Absent in old reports. */
+  /** How long the wait actually lasted. */
   readonly waitedMs?: number;
   /** What the last poll returned or threw, possibly truncated. */
   readonly last: string;
@@ -111,16 +111,13 @@ export interface MessageOrigin {
   readonly broker: string;
   readonly fromMs: number;
   readonly untilMs: number;
-  /**
-   * The software that the broker ran at the time: an Apache release, or the name of another target. Absent in old
-   * reports.
-   */
+  /** The software that the broker ran at the time: an Apache release, or the name of another target. */
   readonly release?: string;
   /** The broker id of the next master, if there was one. */
   readonly successorId?: number;
-  /** For a loss: what all of these messages have in common. Absent in old reports. */
+  /** For a loss: what all of these messages have in common. */
   readonly traits?: readonly LossTrait[];
-  /** For a loss: when each message was sent and acknowledged. Absent in old reports. */
+  /** For a loss: when each message was sent and acknowledged. */
   readonly sends?: readonly (readonly [sentMs: number, answeredMs: number])[];
   /** For a loss of messages that a broker holds back: the key of each of `sends`. */
   readonly keys?: readonly string[];
@@ -156,11 +153,6 @@ export interface SingleFailure {
   /** The keys of all messages that had not arrived, if the failure is a timeout in waiting for deliveries. */
   readonly undelivered?: readonly string[];
   readonly violations?: readonly ViolatedInvariant[];
-  /**
-   * Set only in older results, where it means that a safety assertion failed. For a violated invariant, the class of
-   * its check gives that information instead.
-   */
-  readonly safety?: true;
   /**
    * Set for an `assertion` or `lapse` failure that a slow server or a delayed message can cause. An overloaded machine
    * may then be the cause instead of a bug.

@@ -77,7 +77,7 @@ program.action((runbookFolder: string, options: Options) =>
 );
 
 async function guide(runbook: StepsFile, runbookFolder: string, { live, done, back }: Options): Promise<FollowVerdict> {
-  if (runbook.refusal !== undefined && !back) return refusalVerdict(runbook.refusal, runbook.warnings ?? []);
+  if (runbook.refusal !== undefined && !back) return refusalVerdict(runbook.refusal, runbook.warnings);
   const folder = resolveUserPath(runbookFolder);
   const total = runbook.steps.length;
   const kept = readProgress(folder, total);

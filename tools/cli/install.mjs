@@ -1,12 +1,8 @@
-// Installs the packages that a command needs and the checkout lacks. Other commands may be running from node_modules,
-// so npm works in a staging folder and only missing or changed packages are moved in. Has no dependencies, and runs on
-// Node 18 and later.
+// Runs `npm ci` if the checkout lacks packages that a command needs. Has no dependencies, and runs on Node 18 and later.
 import { spawn } from 'node:child_process';
-import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
-import { linkSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
-import { startToxiproxyEarly } from './early-toxiproxy.mjs';
 import { acquireLock } from './install-lock.mjs';
 
 /** Commands that need no dev dependencies. */
@@ -15,9 +11,6 @@ const lightCommands = new Set(
     ' ',
   ),
 );
-/** Commands that need only the dev dependencies in `labTools`. */
-const labCommands = new Set(['conformance', 'matrix', 'rehearse']);
-const labTools = ['esbuild', 'node'];
 /** Options that make any command only print information, so that it needs no dev dependencies. */
 const printOnlyOptions = new Set(['--help', '-h', '--dry-run']);
 /** npm consumes a `--dry-run` typed without `--`, and passes it on only in this variable. */
@@ -32,12 +25,6 @@ const allPackages = {
   what: "Installing the project's packages, 460 MB",
   options: ['--include=dev'],
   isNeeded: () => true,
-};
-const labPackages = {
-  what: 'Installing what this command needs, 250 MB',
-  options: ['--include=dev'],
-  isNeeded: ({ dev }, name) => !dev || labTools.some((tool) => isPartOf(tool, name)),
-  tools: labTools,
 };
 const lightPackages = {
   what: 'Installing what this command needs, 50 MB',
@@ -59,7 +46,7 @@ export async function installMissingPackages(root, [script, ...args]) {
   const isLight =
     isCommand &&
     (command === undefined || lightCommands.has(command) || args.some((arg) => printOnlyOptions.has(arg)) || isDryRun);
-  const wanted = isLight ? lightPackages : isCommand && labCommands.has(command) ? labPackages : allPackages;
+  const wanted = isLight ? lightPackages : allPackages;
   const node = () => nodeOf(root, isLight);
   const isReady = () => node() !== undefined && isInstalled(root, wanted);
   if (isReady()) return node();
@@ -67,21 +54,10 @@ export async function installMissingPackages(root, [script, ...args]) {
     console.error(`Process ${pid} is installing packages in this checkout: waiting for it …`),
   );
   // The previous lock holder may have installed everything.
-  if (!isReady()) {
-    const endEarlyWork = wanted === labPackages ? startToxiproxyEarly(root, command, args) : undefined;
-    if (!isLight || !isInstalled(root, wanted)) await installPackages(root, wanted);
-    if (node() === undefined) await installNode(root, path.join(root, '.cache/node'));
-    await endEarlyWork?.();
-  }
+  if (!isInstalled(root, wanted)) await installPackages(root, wanted);
+  if (node() === undefined) await installNode(root, isLight ? path.join(root, '.cache/node') : root);
   free();
   return node();
-}
-
-/**
- * Returns true if a folder listed in the lock file holds the package `tool`, or one of its platform-specific binaries.
- */
-function isPartOf(tool, folder) {
-  return [`node_modules/${tool}/`, `node_modules/@${tool}/`].some((prefix) => `${folder}/`.startsWith(prefix));
 }
 
 function commandOf(args) {
@@ -95,80 +71,15 @@ function nodeOf(root, isLight) {
 }
 
 async function installPackages(root, wanted) {
-  const modules = path.join(root, 'node_modules');
-  // One staging folder per process, because npm keeps writing if its parent is killed.
-  const stagingFolder = path.join(modules, `.apart-${process.pid}`);
-  remove(stagingFolder);
-  mkdirSync(stagingFolder, { recursive: true });
-  for (const file of ['package-lock.json', '.npmrc'])
-    if (existsSync(path.join(root, file))) copyFileSync(path.join(root, file), path.join(stagingFolder, file));
-  // Drop the scripts: they build the npm package, and a checkout runs from source.
-  const manifest = { ...JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')), scripts: {} };
-  if (wanted.tools !== undefined) {
-    const kept = Object.entries(manifest.devDependencies).filter(([name]) => wanted.tools.includes(name));
-    manifest.devDependencies = Object.fromEntries(kept);
-  }
-  writeFileSync(path.join(stagingFolder, 'package.json'), JSON.stringify(manifest));
-  await npm(wanted.what, ['ci', '--prefix', stagingFolder, ...wanted.options]);
-  const isStaged = (file) => existsSync(path.join(stagingFolder, file));
-  if (isStaged('node_modules/node') && !isStaged(nodeProgram)) await installNode(root, stagingFolder);
-  if (!isInstalled(stagingFolder, wanted))
+  await npm(wanted.what, ['ci', '--prefix', root, ...wanted.options]);
+  if (!isInstalled(root, wanted))
     throw new Error(
       'npm ci succeeded, but omitted packages that the lock file lists. Look for "omit" in `npm config list`.',
     );
-  moveIn(root, stagingFolder, wanted);
-  for (const name of readdirSync(modules)) if (name.startsWith('.apart-')) remove(path.join(modules, name));
 }
 
 function remove(folder) {
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
-}
-
-/**
- * Moves staged packages into node_modules. An installed package is kept if it is intact and unchanged, or if only other
- * commands need it.
- */
-function moveIn(root, stagingFolder, { isNeeded }) {
-  const installed = installedIn(root);
-  const ofOthers = Object.entries(installed).filter(([name, found]) => !isNeeded(found, name));
-  const packages = { ...Object.fromEntries(ofOthers), ...installedIn(stagingFolder) };
-  const names = Object.keys({ ...installed, ...packages });
-  const stays = (folder) => {
-    const inFolder = names.filter((name) => `${name}/`.startsWith(`${folder}/`));
-    return inFolder.length > 0 && inFolder.every((name) => isWhole(root, name, installed[name], packages[name]));
-  };
-  // Remove the hidden lock file first, so that an interrupted move is not mistaken for a complete installation.
-  rmSync(path.join(root, installedLock), { force: true });
-  for (const folder of new Set([...foldersIn(root), ...foldersIn(stagingFolder)])) {
-    if (stays(folder)) continue;
-    move(path.join(root, folder), path.join(stagingFolder, 'former', folder));
-    move(path.join(stagingFolder, folder), path.join(root, folder));
-  }
-  for (const link of linksIn(stagingFolder)) move(path.join(stagingFolder, link), path.join(root, link));
-  writeFileSync(
-    path.join(stagingFolder, installedLock),
-    JSON.stringify({ lockfileVersion: 3, requires: true, packages }),
-  );
-  renameSync(path.join(stagingFolder, installedLock), path.join(root, installedLock));
-}
-
-function foldersIn(root) {
-  const names = namesIn(root, 'node_modules').filter((name) => !path.basename(name).startsWith('.'));
-  return names.flatMap((name) => (path.basename(name).startsWith('@') ? namesIn(root, name) : [name]));
-}
-
-function linksIn(root) {
-  return existsSync(path.join(root, 'node_modules/.bin')) ? namesIn(root, 'node_modules/.bin') : [];
-}
-
-function namesIn(root, folder) {
-  return readdirSync(path.join(root, folder)).map((name) => `${folder}/${name}`);
-}
-
-function move(from, to) {
-  if (!lstatSync(from, { throwIfNoEntry: false })) return;
-  mkdirSync(path.dirname(to), { recursive: true });
-  renameSync(from, to);
 }
 
 /**
@@ -214,16 +125,13 @@ function isInstalled(root, { isNeeded }) {
   return Object.entries(packagesOf(root, 'package-lock.json')).every(
     ([name, wanted]) =>
       name === '' ||
-      !isNeeded(wanted, name) ||
+      !isNeeded(wanted) ||
       (name in installed ? isWhole(root, name, installed[name], wanted) : wanted.optional),
   );
 }
 
 function isWhole(root, name, installed, wanted) {
-  if (!installed || !wanted || installed.integrity !== wanted.integrity) return false;
-  return ['package.json', ...Object.values(installed.bin ?? {})].every((file) =>
-    existsSync(path.join(root, name, file)),
-  );
+  return installed.integrity === wanted.integrity && existsSync(path.join(root, name, 'package.json'));
 }
 
 async function npm(what, args) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -24,7 +24,7 @@ async function project(t: TestContext, nodeProgram = 'bin/node'): Promise<string
   const folder = await temporaryFolder();
   t.after(() => folder[Symbol.asyncDispose]());
   const root = folder.path;
-  for (const file of ['prelude.mjs', 'install.mjs', 'install-lock.mjs', 'early-toxiproxy.mjs'])
+  for (const file of ['prelude.mjs', 'install.mjs', 'install-lock.mjs'])
     cpSync(path.join(projectRoot, 'tools/cli', file), path.join(root, 'tools/cli', file));
   const program = 'import words from "words"; console.log(words)';
   for (const file of ['hello.mjs', 'tools/cli/switchlab.ts']) writeFileSync(path.join(root, file), program);
@@ -194,7 +194,7 @@ for (const signal of ['SIGTERM', 'SIGKILL'] as const)
 test('packages with missing files in node_modules are reinstalled', onlyInFullRun, async (t) => {
   const root = await project(t);
   await start(root);
-  const damages = ['words', 'words/package.json', 'words/index.js', 'node/bin/node', '.package-lock.json'];
+  const damages = ['words', 'words/package.json', '.package-lock.json'];
   for (const damage of damages) {
     rmSync(path.join(root, 'node_modules', damage), { recursive: true });
     const { stdout, stderr } = await start(root);
@@ -227,111 +227,3 @@ test('help and dry runs install only what they need', onlyInFullRun, async (t) =
   await start(root, {}, '--offline', 'conformance');
   assert.ok(existsSync(path.join(root, 'node_modules/node')));
 });
-
-test('conformance installs no tool of developers, and the next script adds them', onlyInFullRun, async (t) => {
-  const root = await project(t);
-  const installed = () => ['node', 'linter'].filter((name) => existsSync(path.join(root, 'node_modules', name)));
-  const { stdout, stderr } = await start(root, {}, 'conformance');
-  assert.deepEqual([stdout, installed()], ['hello', ['node']], stderr);
-  assert.equal((await start(root, {}, 'conformance')).stderr, '');
-  await start(root);
-  assert.deepEqual(installed(), ['node', 'linter']);
-});
-
-test(
-  'an installation does not replace intact packages, which running commands may be using',
-  onlyInFullRun,
-  async (t) => {
-    const root = await project(t);
-    const birth = (name: string) => statSync(path.join(root, 'node_modules', name)).birthtimeMs;
-    await start(root, {}, 'list');
-    const words = birth('words');
-    await start(root);
-    assert.equal(birth('words'), words);
-    const node = birth('node');
-    rmSync(path.join(root, 'node_modules/words/index.js'));
-    const { stderr } = await start(root, {}, 'list');
-    assert.match(stderr, /Installing what this command needs/);
-    assert.equal(birth('node'), node);
-    assert.equal(readlinkSync(path.join(root, 'node_modules/.bin/node')), '../node/bin/node');
-  },
-);
-
-const toxiproxy = '#!/bin/sh\n';
-
-/** A project whose Toxiproxy is the script above, with an empty cache and a PATH without Go. */
-async function projectWithToxiproxy(t: TestContext, mirrored = toxiproxy) {
-  const root = await project(t);
-  const requests: string[] = [];
-  const mirror = createServer((request, response) => {
-    requests.push(request.url!);
-    response.end(mirrored);
-  }).listen(0, '127.0.0.1');
-  t.after(() => mirror.close());
-  await once(mirror, 'listening');
-  const platform = `${process.platform}-${process.arch === 'x64' ? 'amd64' : process.arch}`;
-  const sha256 = { [platform]: createHash('sha256').update(toxiproxy).digest('hex') };
-  mkdirSync(path.join(root, 'tools/lab/network'), { recursive: true });
-  const release = JSON.stringify({ version: '1.0.0', goPackage: 'example/server', sha256 });
-  writeFileSync(path.join(root, 'tools/lab/network/toxiproxy-release.json'), release);
-  const npm = await heldNpm(root);
-  const isKept = (folder: string) => ['go', 'toxiproxy-server'].every((name) => !existsSync(path.join(folder, name)));
-  const env = {
-    ...Object.fromEntries(
-      [
-        'HTTPS_PROXY',
-        'https_proxy',
-        'HTTP_PROXY',
-        'http_proxy',
-        'TOXIPROXY_BIN',
-        'SWITCHLAB_LINKS',
-        'SWITCHLAB_OFFLINE',
-      ].map((name) => [name, '']),
-    ),
-    PATH: npm.env.PATH.split(':').filter(isKept).join(':'),
-    XDG_CACHE_HOME: path.join(root, 'cache'),
-    TOXIPROXY_MIRROR: `http://127.0.0.1:${(mirror.address() as AddressInfo).port}`,
-  };
-  const cache = path.join(root, 'cache/rocketmq-switchlab/toxiproxy/1.0.0');
-  const cached = () => (existsSync(cache) ? readdirSync(cache) : []);
-  const installGo = (script: string) =>
-    writeFileSync(path.join(root, 'held/go'), `#!/bin/sh\n${script}`, { mode: 0o755 });
-  return { root, npm, env, requests, cached, installGo };
-}
-
-for (const how of ['downloaded', 'built'])
-  test(`Toxiproxy is ${how} while npm installs`, onlyInFullRun, async (t) => {
-    const { root, npm, env, requests, cached, installGo } = await projectWithToxiproxy(t);
-    if (how === 'built') installGo('test "$*" = "install example/server@v1.0.0" && touch "$GOBIN/server"');
-    const run = start(root, env, 'conformance');
-    await npm.isStarted();
-    await until('Toxiproxy is in the cache', cached, (names) => names.join() === 'toxiproxy-server', deadline);
-    npm.begin();
-    assert.equal((await run).stdout, 'hello');
-    assert.equal(requests.length, how === 'built' ? 0 : 1);
-  });
-
-test('a download with another checksum is not kept', onlyInFullRun, async (t) => {
-  const { root, npm, env, requests, cached } = await projectWithToxiproxy(t, 'something else');
-  const run = start(root, env, 'conformance');
-  await until('the download has ended', cached, (names) => requests.length > 0 && names.length === 0, deadline);
-  npm.begin();
-  assert.equal((await run).stdout, 'hello');
-  assert.deepEqual(cached(), []);
-});
-
-test('a build that outlasts npm does not delay the command', onlyInFullRun, async (t) => {
-  const { root, npm, env, cached, installGo } = await projectWithToxiproxy(t);
-  installGo('exec sleep 600');
-  npm.begin();
-  assert.equal((await start(root, env, 'conformance')).stdout, 'hello');
-  assert.deepEqual(cached(), []);
-});
-
-for (const args of [['conformance', '--simulated'], ['conformance', '--offline'], ['rehearse']])
-  test(`${args.join(' ')} fetches no Toxiproxy`, onlyInFullRun, async (t) => {
-    const { root, npm, env, requests } = await projectWithToxiproxy(t);
-    npm.begin();
-    assert.equal((await start(root, env, ...args)).stdout, 'hello');
-    assert.deepEqual(requests, []);
-  });

@@ -1,16 +1,13 @@
-/**
- * Detects UTF-16 by its byte order mark. PowerShell redirects output as UTF-16, as in `helm template chart >
- * rendered.yaml`.
- */
-export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
-  return bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
-}
+import { isUtf8 } from 'node:buffer';
 
 /**
- * Decodes a text file as UTF-8 or UTF-16. Each lone CR is converted to LF, because few parsers treat it as a line end.
- * CRLF is kept.
+ * Decodes a user's file as UTF-8, without a byte order mark. Each lone CR becomes LF, because few parsers treat it as a
+ * line end. CRLF is kept. Throws if the file has another encoding.
  */
 export function decodeText(bytes: Uint8Array): string {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes).replaceAll(/\r(?!\n)/g, '\n');
+  const text = new TextDecoder().decode(bytes).replaceAll(/\r(?!\n)/g, '\n');
+  // ASCII text in UTF-16 is valid UTF-8, with a zero after each letter.
+  if (isUtf8(bytes) && !bytes.includes(0)) return text;
+  const line = text.slice(0, text.search(/[\0\ufffd]/)).split('\n').length;
+  throw new Error(`line ${line} is in another encoding, such as UTF-16 or GBK: save the file as UTF-8`);
 }

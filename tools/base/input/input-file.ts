@@ -1,10 +1,10 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { errorText } from '../../../reference-impl/base/errors.ts';
-import { encodingOf } from './decoded.ts';
+import { decodeText } from './decoded.ts';
 import { formatByteLimit } from './input-limits.ts';
 
 export interface UnreadableInput {
-  /** `failed`: a system error. `refused`: the content is over the limit, or is not text. */
+  /** `failed`: a system error, or another encoding. `refused`: the content is over the limit, or is not text. */
   readonly kind: 'failed' | 'refused';
   readonly why: string;
 }
@@ -19,7 +19,19 @@ export function readInputFile(file: string, bytesMax: number): Buffer | Unreadab
     return { kind: 'failed', why: readErrorText(thrown) };
   }
   if (bytes === null) return { kind: 'refused', why: `it is larger than the limit of ${formatByteLimit(bytesMax)}` };
-  return isBinary(bytes) ? { kind: 'refused', why: 'it is not a text file' } : bytes;
+  return isBinary(bytes) ? { kind: 'refused', why: 'it is not a text file in UTF-8' } : bytes;
+}
+
+export function readInputText(file: string, bytesMax: number): string | UnreadableInput {
+  return textOfInput(readInputFile(file, bytesMax));
+}
+
+export function textOfInput(content: Buffer | UnreadableInput): string | UnreadableInput {
+  try {
+    return Buffer.isBuffer(content) ? decodeText(content) : content;
+  } catch (thrown) {
+    return { kind: 'failed', why: errorText(thrown) };
+  }
 }
 
 const readErrors: Readonly<Record<string, string>> = {
@@ -62,7 +74,6 @@ function readAtMost(file: string, bytesMax: number): Buffer | null {
  * The `doctor` command has rules that report both cases.
  */
 function isBinary(bytes: Buffer): boolean {
-  if (encodingOf(bytes) !== 'utf-8') return false;
   const sample = bytes.subarray(0, chunkBytes);
   const controls = sample.filter((byte) => (byte > 0 && byte < 0x09) || (byte > 0x0d && byte < 0x20 && byte !== 0x1b));
   return controls.length > Math.max(8, sample.length / 25);

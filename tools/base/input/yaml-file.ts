@@ -7,8 +7,7 @@ import { switchlabCommand } from '../text/own-command.ts';
 import { projectRoot } from '../paths/project-root.ts';
 import { SetupError } from '../errors.ts';
 import { resolveUserPath } from '../paths/user-folder.ts';
-import { decodeText } from './decoded.ts';
-import { readInputFile } from './input-file.ts';
+import { readInputText } from './input-file.ts';
 import { inputLimits } from './input-limits.ts';
 import { schemaErrorMap } from './schema-errors.ts';
 import { didYouMean, sortBySimilarity } from '../text/nearest.ts';
@@ -91,13 +90,9 @@ function nameOf(file: string): string {
 }
 
 function textOf(file: string, where: string): string {
-  const content = readInputFile(file, inputLimits.settingsBytes);
-  if (!Buffer.isBuffer(content)) throw new SetupError(`Cannot read ${where}: ${content.why}.`);
-  const text = decodeText(content).replaceAll(/\r\n?/g, '\n');
-  const foreign = text.indexOf('\ufffd');
-  if (foreign < 0) return text;
-  const line = text.slice(0, foreign).split('\n').length;
-  throw new SetupError(`${where}:${line} is not valid UTF-8: save the file as UTF-8.`);
+  const text = readInputText(file, inputLimits.settingsBytes);
+  if (typeof text !== 'string') throw new SetupError(`Cannot read ${where}: ${text.why}.`);
+  return text.replaceAll('\r\n', '\n');
 }
 
 /**

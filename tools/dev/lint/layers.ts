@@ -148,10 +148,10 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
  * because the judge does no I/O and reads no clock.
  */
 export const judgeAllowedImports: ReadonlySet<string> = new Set(
-  `assert countWithNoun defaultSettingsOfRole failureParts findProperty formatHost HALF_TOPIC isSettingTrue javaHashCode
-  lossTraitNames matchesFailurePart matchesViolation parseDelayLevels parseOffsetMsgId PropertyName propertyPattern
-  releaseMayHaveIssue roleFromProcessName scheduleTopic secondsText selectsScenario tableDefaults toPrintableLine valid
-  WHEEL_TOPIC`.split(/\s+/),
+  `assert countWithNoun defaultSettingsOfRole escapeRegExp failureParts findProperty formatHost HALF_TOPIC isSettingTrue
+  javaHashCode lossTraitNames matchesFailurePart matchesViolation parseDelayLevels parseOffsetMsgId PropertyName
+  propertyPattern releaseMayHaveIssue roleFromProcessName scheduleTopic secondsText selectsScenario tableDefaults
+  toPrintableLine valid WHEEL_TOPIC`.split(/\s+/),
 );
 
 /** Matches a component's path within the folders whose subfolders are separate components. */

@@ -7,7 +7,14 @@ import { verbNamesRule } from './verb-names.ts';
 interface ImportNode {
   readonly source?: { readonly value?: unknown } | null;
   readonly importKind?: string;
-  readonly specifiers?: readonly { readonly importKind?: string; readonly imported?: { readonly name: string } }[];
+  readonly specifiers?: readonly Specifier[];
+}
+
+interface Specifier {
+  readonly importKind?: string;
+  /** Absent for a default import. */
+  readonly imported?: { readonly name: string };
+  readonly local: { readonly name: string };
 }
 
 interface Context {
@@ -42,7 +49,7 @@ function create(context: Context): Record<string, (node: ImportNode) => void> {
 
 function isPure({ importKind, specifiers = [] }: ImportNode): boolean {
   const isListed = specifiers.every(
-    (specifier) => specifier.importKind === 'type' || judgeAllowedImports.has(specifier.imported?.name ?? ''),
+    ({ importKind: kind, imported, local }) => kind === 'type' || judgeAllowedImports.has((imported ?? local).name),
   );
   return importKind === 'type' || (specifiers.length > 0 && isListed);
 }

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { execa } from 'execa';
-import { startProgram } from '../../base/command.fixture.ts';
+import { type CommandOptions, startProgram } from '../../base/command.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
@@ -15,7 +15,7 @@ export interface InstalledPackage extends AsyncDisposable {
   run(
     command: string,
     args: readonly string[],
-    options?: { cwd: string },
+    options?: CommandOptions,
   ): Promise<{ code: number; out: string; all: string }>;
 }
 

@@ -77,7 +77,11 @@ for (const runner of ['vitest', 'jest'] as const)
 
 test('the installed package rehearses an upgrade of the sample files', async () => {
   const args = ['--plan', 'nameservers-one-by-one', 'conf/production-4.9', '--name', 'upgrade', '--no-way-back'];
-  const { code, all } = await switchlab('rehearse', ...args, '--from', 'reference:old');
+  const { code, all } = await user.run(
+    'npx',
+    ['--no-install', 'switchlab', 'rehearse', ...args, '--from', 'reference:old'],
+    { expectsInconclusive: true },
+  );
   assert.equal(code, 2, all);
   assert.match(all, /No acknowledged message was lost/);
   assert.ok(existsSync(path.join(user.folder, 'test-results/upgrade/runbook.html')), all);

@@ -15,6 +15,7 @@ const events = [1, 2, 3].map((lost) => ({
   layout: 'pair' as const,
   failure: 'master killed',
   lost,
+  allowed: 0,
   stopped: 1,
   started,
   seed: 1,

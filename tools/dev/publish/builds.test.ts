@@ -38,6 +38,8 @@ const searchOf = (fields: Partial<RecordedSearch>): RecordedSearch => ({
   release: '5.5.1',
   started: '2026-01-01T00:00:00Z',
   seeds: [1],
+  failures: [],
+  allowed: 0,
   commits: ['abc'],
   hardware: 'a machine',
   minutes: 1,

@@ -24,7 +24,16 @@ const failures = Object.keys(measuredFailures);
 const measured = (release: string, ...fields: readonly Partial<FailoverRecord>[]): FailoverRecord[] =>
   failures.map((failure, i) =>
     Object.assign(
-      { release, layout: 'pair' as const, failure, lost: 0, stopped: 1200, started: '2028-01-01T00:00:00Z', seed: 1 },
+      {
+        release,
+        layout: 'pair' as const,
+        failure,
+        lost: 0,
+        allowed: 0,
+        stopped: 1200,
+        started: '2028-01-01T00:00:00Z',
+        seed: 1,
+      },
       fields[i],
     ),
   );

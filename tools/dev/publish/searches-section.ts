@@ -58,8 +58,9 @@ ${markdownTable(['Build', 'Minutes', 'Checked faults', 'Losses', 'Other failed c
 ${details.join('\n\n')}`;
 }
 
-function otherFailures({ failures = [], note }: RecordedSearch): string[] {
-  const checks = failures.map(
+function otherFailures({ failures, note }: RecordedSearch): string[] {
+  const described = failures.filter(({ diverged }) => diverged !== 'unknown');
+  const checks = described.map(
     ({ failed, issues }) =>
       `failed: ${failed.join(', ')} (${issues.map((id) => issueLink(id)).join(', ') || '**unexplained**'})`,
   );

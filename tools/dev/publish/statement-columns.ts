@@ -10,11 +10,12 @@ import {
   referenceRelease,
 } from '../../model/known-issues/recorded-results.ts';
 import { isPrecondition } from '../../suite/report/decide.ts';
-import { isLossFinding, stepOfFinding } from '../../suite/report/findings.ts';
 import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
 import { type JudgedStatement, judgeSections, type ScenarioOutcome } from '../../suite/report/statements/judge.ts';
 import { issuesWithIds } from '../../suite/report/statements/of-run.ts';
 import type { PublishedRelease } from '../../suite/published/standing.ts';
+
+const allPassed: NonNullable<RecordedResult['progress']> = { passed: Infinity, failed: [] };
 
 export interface BuildVerdictColumn {
   readonly name: string;
@@ -68,7 +69,7 @@ function columnOf(build: PublishedRelease, recorded: readonly RecordedRun[]): Bu
 function outcomeOf(result: RecordedResult, run: RecordedRun): ScenarioOutcome {
   const { scenario, issues = [], noted = [], findings = [], reason } = result;
   const { tags = [], steps = [] } = scenariosWithId(scenario)[0] ?? {};
-  const { passed, failed } = result.progress ?? inferredProgress(result);
+  const { passed, failed } = result.progress ?? allPassed;
   const stateAt = (step: number) => (failed.includes(step) ? 'failed' : step <= passed ? 'passed' : 'undecided');
   return {
     scenario,
@@ -80,25 +81,6 @@ function outcomeOf(result: RecordedResult, run: RecordedRun): ScenarioOutcome {
     findings,
     reason: reason ?? issuesWithIds(issues)[0]?.title ?? '',
     command: commandToRepeatResult(result, run),
-  };
-}
-
-/**
- * Infers which steps passed and failed, for an old result that does not record its progress. Such a result names only
- * the steps that found a loss or an unexplained failure. If it names none, no step is known to have passed.
- */
-function inferredProgress({
-  steps,
-  findings = [],
-  losses = [],
-}: RecordedResult): NonNullable<RecordedResult['progress']> {
-  if (steps === 'pass') return { passed: Infinity, failed: [] };
-  const losing = losses.flatMap(({ step }) => step ?? []);
-  const others = findings.flatMap((finding) => stepOfFinding(finding) ?? []);
-  const named = [...losing, ...others];
-  return {
-    passed: named.length === 0 ? 0 : Math.min(...named) - 1,
-    failed: steps !== 'fail' ? [] : findings.some(isLossFinding) ? named : others,
   };
 }
 

@@ -34,7 +34,6 @@ function harmsOf(result: RecordedResult): Harm[] {
   ];
   const fate = loss === 'yes' ? 'lost' : 'missing';
   const parts: typeof losses = loss === 'yes' && losses.length === 0 ? [{ kind: 'message' }] : losses;
-  // Treat a count of 0 as unknown, because older reports store 0 for several losses that were not counted.
   const byKind = Array.from(
     Map.groupBy(parts, ({ kind, count }) => `${fate} (${kind}${count ? '' : ', not counted'})`),
     ([name, some]): Harm => [name, some.reduce((sum, { count = 0 }) => sum + count, 0) || Infinity],

@@ -4,8 +4,6 @@ export const auditNotes = {
   skipped: 'skipped check',
   /** The value is the id of a file in `matrix/known-issues`. */
   knownIssue: 'known issue',
-  /** Appears only in old reports. It means the same as `knownIssue`, for an issue that lost acknowledged messages. */
-  knownLoss: 'known loss',
   /** The value is the name of an ending (the audit's final restarts) that has begun. */
   ending: 'ending',
   /**

@@ -152,8 +152,7 @@ export function violationsInFailure(failure: FailureDetails): ViolatedInvariant[
 }
 
 export function isSafetyFailure(failure: FailureDetails): boolean {
-  const isMarked = failure.safety === true || failure.consequence?.safety === true;
-  return isMarked || violationsInFailure(failure).some(isSafetyViolation);
+  return violationsInFailure(failure).some(isSafetyViolation);
 }
 
 /**

@@ -30,9 +30,6 @@ export function allowsUncleanElections(controllers: readonly Settings[]): boolea
   return controllers.some(({ enableElectUncleanMaster }) => isSettingTrue(enableElectUncleanMaster));
 }
 
-/**
- * Whether a broker has a fixed role. Histories in older formats saved neither setting, so this returns false for them.
- */
 function isFixed({ brokerRole, enableControllerMode }: Settings): boolean {
   return brokerRole !== undefined && !isSettingTrue(enableControllerMode);
 }

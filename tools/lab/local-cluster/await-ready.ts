@@ -16,12 +16,12 @@ export async function awaitReady(
   deadlineMs: number,
   isServing: () => Promise<boolean> = () => answersProbes(process),
 ): Promise<void> {
-  const { name, pid, logFile, confinement = null } = process;
+  const { name, pid, logFile, confinement } = process;
   const server = { name, pid, isGroup: true, isServing, kill: () => killLocalProcess(process) };
   const poll = async () => {
     if (!isStillAlive(process)) throw new ProcessExit(`${name} exited unexpectedly.\n${lastLinesOfFile(logFile)}`);
     if (!(await isServing())) return false;
-    return confinement === null || (await verifyConfinement(server, confinement));
+    return !confinement || (await verifyConfinement(server, confinement));
   };
   await until(`${name} is ready`, poll, (ready) => ready, { deadlineMs });
 }

@@ -33,8 +33,8 @@ export interface LocalProcess {
   readonly servers: readonly LocalServer[];
   /** The command for a restart. */
   readonly launch: StoredLaunchCommand;
-  /** Null if the target file lets the server listen anywhere. Absent in state files of 0.10.0 and earlier. */
-  readonly confinement?: Confinement | null;
+  /** Absent if the target file lets the server listen anywhere. */
+  readonly confinement?: Confinement;
 }
 
 export interface StoredLaunchCommand {

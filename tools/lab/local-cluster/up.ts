@@ -196,6 +196,6 @@ function launchPlanned(name: ClusterName, prepared: PreparedProcess, planned: Pl
     probe: readiness.probe,
     servers,
     launch,
-    confinement,
+    confinement: confinement ?? undefined,
   };
 }

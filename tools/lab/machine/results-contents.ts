@@ -1,7 +1,8 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { isWithinFolder } from '../../base/paths/real-path.ts';
-import { isFileManagerMetadata, isResultFileName, isUnmarkedResultFolder, looksLikeResult } from './results-layout.ts';
+import { isUnmarkedResultFolder } from './migration/unmarked-folder.ts';
+import { isFileManagerMetadata, isResultFileName, looksLikeResult } from './results-layout.ts';
 import { resultsMarkerFileName, readResultsMarker } from './results-marker.ts';
 
 /** Whether Switchlab made this folder for results. The user may have added files since. */

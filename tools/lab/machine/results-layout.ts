@@ -3,7 +3,7 @@ import path from 'node:path';
 import { readFileSlice } from './file-part.ts';
 import { resultsMarkerFileName } from './results-marker.ts';
 
-// The files that Switchlab writes into a result folder, in this version and in all earlier ones. A command that writes
+// The files that Switchlab writes into a result folder. A command that writes
 // a new kind of file must add it here, or a second run with the same name is refused.
 
 const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ source }) => source).join('|')})$`, 's');
@@ -12,7 +12,7 @@ const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ sourc
  * Matches the subfolder of one run within a matrix, campaign or bisection, or of the rerun of failed scenarios. Such a
  * subfolder has the same layout as a top-level run.
  */
-const nestedRun = /^(?:(?:\d+-[\w.-]+|run-\w+|[\w.-]+-seed-\d+|again)\/)+/;
+export const nestedRun = /^(?:(?:\d+-[\w.-]+|run-\w+|[\w.-]+-seed-\d+|again)\/)+/;
 
 /** A server leaves files with these suffixes when it rewrites its configuration file. */
 const backupSuffix = /(?<=\.conf)\.(?:bak|tmp)$/;
@@ -50,10 +50,8 @@ const typicalNames = anyOf(
 const page =
   /^<!doctype html>\n<html lang="(?:en|zh-CN)"><head><meta charset="utf-8"><meta name="viewport"[^]*<\/title><style>/;
 
-/**
- * The first bytes of files that only Switchlab writes. Any one of them identifies a result folder that has no marker.
- */
-const signatures: Readonly<Record<string, RegExp>> = {
+/** The first bytes of files that only Switchlab writes. */
+export const signatures: Readonly<Record<string, RegExp>> = {
   'report.json': /^\{\s*"schema": ?\d+,\s*"run":/,
   'matrix.json': /^\{\s*"schema": ?\d+,\s*"run":/,
   'settings.json': /^\{\s*"target":[^]*"runFolder":/,
@@ -108,24 +106,6 @@ export function looksLikeResult(folder: string, name: string): boolean {
   return temporaryHome.test(beginningOf(`${stem}.conf`)) || isEmpty(file);
 }
 
-/** Whether a folder is the result folder of an earlier version of Switchlab, which wrote no marker file. */
-export function isUnmarkedResultFolder(folder: string): boolean {
-  if (Object.entries(signatures).some(([name, begins]) => begins.test(beginningOf(path.join(folder, name)))))
-    return true;
-  // The run may have exited before it wrote a file with a signature.
-  const names = readdirSync(folder);
-  const begins = (name: string) => beginningOf(path.join(folder, name));
-  const controllers = names.includes('new-controllers') ? subfoldersOf(path.join(folder, 'new-controllers')) : [];
-  return (
-    (names.includes('lock') && begins('lock') === 'lock' && names.every(isLeftByEarlyExit)) ||
-    names.some((name) => name.endsWith('.conf') && begins(name).includes(`${folder}/site-`)) ||
-    names.some((name) => /^run-\w+\.feature$/.test(name) && begins(name).startsWith('Feature: Campaign\n')) ||
-    controllers.some((host) =>
-      /^controllerDLegerGroup=controllers$/m.test(begins(`new-controllers/${host}/controller.conf`)),
-    )
-  );
-}
-
 /** Whether a result folder belongs to a campaign, or to a run that wrote nothing. */
 export function isCampaignFolder(folder: string): boolean {
   const names = readdirSync(folder);
@@ -137,19 +117,11 @@ export function isCampaignFolder(folder: string): boolean {
   );
 }
 
-function isLeftByEarlyExit(name: string): boolean {
-  return /^(?:lock|(?:links|toxiproxy)\.log)$/.test(name) || nestedRun.test(`${name}/`);
-}
-
 function isEmpty(file: string): boolean {
   return lstatSync(file, { throwIfNoEntry: false })?.size === 0;
 }
 
-function subfoldersOf(folder: string): string[] {
-  return lstatSync(folder).isDirectory() ? readdirSync(folder) : [];
-}
-
 /** The first bytes of a regular file. Empty for anything else. */
-function beginningOf(file: string): string {
+export function beginningOf(file: string): string {
   return existsSync(file) && lstatSync(file).isFile() ? readFileSlice(file, 0, beginningBytes) : '';
 }

@@ -228,7 +228,7 @@ test('an invalid target file is rejected with the location of the error', () => 
   assert.throws(() => commandTarget(path.join(folder.path, 'nowhere.yaml')), SetupError);
 });
 
-test('a target file may have a BOM, CRLF, UTF-16, trailing whitespace and empty optional keys', () => {
+test('a target file may have a BOM, CRLF, trailing whitespace and empty optional keys', () => {
   const clean = "name: x\nrelease: new\nversion: 2\ncommands:\n  broker: [x, 9876, '{config}']\nconfig:\nlacks:\n";
   const saved = [clean, `\uFEFF${clean.replaceAll('\n', '\r\n')}`, clean.replaceAll('\n', ' \t\n')];
   const spec = {
@@ -246,9 +246,9 @@ test('a target file may have a BOM, CRLF, UTF-16, trailing whitespace and empty 
   }
   const file = yamlFile('');
   writeFileSync(file, `\uFEFF${clean}`, 'utf16le');
-  assert.equal(commandTarget(file).name, 'x');
+  assert.throws(() => commandTarget(file), /line 1 is in another encoding/);
   writeFileSync(file, clean.replace('version: 2', 'version: zwölf'), 'latin1');
-  assert.throws(() => commandTarget(file), /:3 is not valid UTF-8: save the file as UTF-8\.$/);
+  assert.throws(() => commandTarget(file), /line 3 is in another encoding.*save the file as UTF-8\.$/);
   const claimsNothing = commandTarget(yamlFile(`${clean}supports:\n`));
   assert.equal(claimsNothing.support.abilities.size, 0);
 });

@@ -1,7 +1,7 @@
 // A jar that `matrix/fixes/patch.sh` has patched has these empty entries in `META-INF/switchlab`:
 //
 //   fixes/<id>         one for each issue that it fixes
-//   series/<digest>    the `seriesDigest` of its patches; absent in the jars of earlier versions
+//   series/<digest>    the `seriesDigest` of its patches
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { doPatchesChangeController } from '../../model/known-issues/patches.ts';

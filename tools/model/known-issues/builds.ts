@@ -7,7 +7,7 @@ export const buildSchemaFields = {
   fixes: z.array(z.string()).optional(),
   /** The known issues that were fixed by source patches. The other entries of `fixes` were fixed by Byteman rules. */
   patches: z.array(z.string()).optional(),
-  /** The digest of the build's source patches. Old records lack this field. */
+  /** The digest of the build's source patches. Absent if they are of no single known series. */
   series: z.string().optional(),
 };
 

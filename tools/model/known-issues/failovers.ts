@@ -59,9 +59,9 @@ const failover = z.strictObject({
   missing: z.literal(true).optional(),
   /**
    * The number of additional lost messages whose loss the settings permit. They are counted once per cluster, so if a
-   * cluster had any, its last event has the number and its other events have `unknown`. Old records lack this field.
+   * cluster had any, its last event has the number and its other events have `unknown`.
    */
-  allowed: z.union([z.int(), z.literal('unknown')]).optional(),
+  allowed: z.union([z.int(), z.literal('unknown')]),
   /** The longest time without an acknowledgement, in ms. `unending`: writes did not resume while the fault lasted. */
   stopped: duration,
   /** Details of an event on a long-lived cluster. Absent if the failure was measured on a new cluster. */
@@ -84,7 +84,7 @@ const failover = z.strictObject({
       diverged: z.literal(true).optional(),
     })
     .optional(),
-  /** The checks that failed. Old records lack it. */
+  /** The checks that failed. */
   failed: z.array(z.string()).optional(),
   /** The known issues that explain failed checks. */
   issues: z.array(z.string()).optional(),
@@ -129,12 +129,8 @@ function lossIn(failover: FailoverRecord): 'yes' | 'no' | 'unknown' {
     : 'no';
 }
 
-/**
- * Whether the record may hide a loss, because the checks treated missing messages as permitted. Records without
- * `allowed` come from checks that permitted losses in the last seconds before a power loss, and did not count them.
- */
-export const mayHideLoss = ({ allowed, failure }: FailoverRecord): boolean =>
-  allowed === undefined ? failure === 'master loses power' : allowed !== 0;
+/** Whether the record may hide a loss, because the checks treated missing messages as permitted. */
+export const mayHideLoss = ({ allowed }: FailoverRecord): boolean => allowed !== 0;
 
 export const hasDiverged = ({ longLived }: FailoverRecord): boolean => longLived?.diverged === true;
 

@@ -3,8 +3,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
-import { decodeText } from '../../base/input/decoded.ts';
-import { readInputFile } from '../../base/input/input-file.ts';
+import { readInputText } from '../../base/input/input-file.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { catalogueEditionOf } from './editions.ts';
@@ -48,11 +47,10 @@ export function isIssueNewerThanList({ lines, edition }: KnownFailingList, id: s
  * unknown or repeated id.
  */
 export function readKnownFailing(file: string): KnownFailingList {
-  const bytes = readInputFile(file, inputLimits.settingsBytes);
-  if ('why' in bytes) throw new SetupError(`--known-failing: ${file} cannot be read, because ${bytes.why}.`);
+  const text = readInputText(file, inputLimits.settingsBytes);
+  if (typeof text !== 'string') throw new SetupError(`--known-failing: ${file} cannot be read, because ${text.why}.`);
   const ids = [...knownIssues(), ...simulatedIssues()].map(({ id }) => id);
   const lines: Record<string, number> = {};
-  const text = decodeText(bytes);
   for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
     const id = line.replace(/#.*/, '').trim();
     const place = `${file}:${index + 1}`;

@@ -27,7 +27,7 @@ const runLine = z.strictObject({
    * scenario without the final restarts, for the track record.
    */
   purpose: z.enum(['suite', 'proof']),
-  /** The start time. The oldest `proof` runs have only a date, and none of the optional fields. */
+  /** The start time. A `proof` run may have only a date. */
   started: z.union([z.iso.datetime(), z.iso.date()]),
   /** The value of `--target`. */
   target: z.string().optional(),
@@ -43,12 +43,9 @@ const runLine = z.strictObject({
 const verdict = z.enum(['pass', 'deviates', 'fail', 'inconclusive', 'unsupported']);
 
 const resultLine = z.strictObject({
-  /** The id of a scenario. The oldest `proof` runs use the id of an outline for all of its rows. */
+  /** The id of a scenario. A `proof` run may use the id of an outline for all of its rows. */
   scenario: z.string(),
-  /**
-   * The hash of the scenario's steps, files and profile. Old results lack it, as well as `steps`, `ending`, `losses`
-   * and `inAudit`.
-   */
+  /** The hash of the scenario's steps, files and profile. Absent if its text is unknown. */
   hash: z.string().optional(),
   /** The releases of the servers that ran. If absent, the release in the file's name is assumed to be among them. */
   releases: z.array(z.string()).optional(),
@@ -57,8 +54,7 @@ const resultLine = z.strictObject({
   steps: verdict.optional(),
   /**
    * Set unless `steps` is `pass`. `passed` is the number of steps that passed before the first that did not, and
-   * `failed` has the numbers of the steps that failed without an explanation. Preconditions are not counted. Old
-   * results lack this field.
+   * `failed` has the numbers of the steps that failed without an explanation. Preconditions are not counted.
    */
   progress: z.strictObject({ passed: z.int(), failed: z.array(z.int()) }).optional(),
   ending: z.string().optional(),
@@ -95,14 +91,9 @@ const resultLine = z.strictObject({
    * scenario it occurred.
    */
   findings: z.array(z.string()).optional(),
-  /**
-   * Old results have this field instead of `findings`. It lists the unexplained failures of the worst step, separated
-   * by commas and without their locations.
-   */
-  failure: z.string().optional(),
   /** Why the scenario failed, or has no result. */
   reason: z.string().optional(),
-  /** The version of the judge, the code that decides the verdicts. Older results lack this field. */
+  /** The version of the judge, the code that decides the verdicts. */
   judge: z.int().optional(),
   /**
    * For an upgrade scenario, a digest of what the verbs (step types) of its plan did, including their default

@@ -27,23 +27,18 @@ const search = z.strictObject({
   losses: z.array(
     z.strictObject({ after: z.array(z.string()), issues: z.array(z.string()), unexplained: z.string().optional() }),
   ),
-  /**
-   * One entry for each other check that failed or found messages missing. Old records lack this field; in them, such a
-   * check appears only as the end of an entry of `cleanRuns`.
-   */
-  failures: z
-    .array(
-      z.strictObject({
-        after: z.array(z.string()),
-        failed: z.array(z.string()),
-        issues: z.array(z.string()),
-        /** In-sync replicas differed. */
-        diverged: z.literal(true).optional(),
-      }),
-    )
-    .optional(),
-  /** The number of lost messages whose loss the settings permit. Old records lack this field. */
-  allowed: z.int().optional(),
+  /** One entry for each other check that failed or found messages missing. */
+  failures: z.array(
+    z.strictObject({
+      after: z.array(z.string()),
+      failed: z.array(z.string()),
+      issues: z.array(z.string()),
+      /** In-sync replicas differed. */
+      diverged: z.literal([true, 'unknown']).optional(),
+    }),
+  ),
+  /** The number of lost messages whose loss the settings permit. */
+  allowed: z.union([z.int(), z.literal('unknown')]),
   /** Information about the search that comes from sources other than its journal. */
   note: z.string().optional(),
   /**
@@ -87,6 +82,7 @@ export function sumSearches(searches: readonly RecordedSearch[]): SearchTotals {
     runs.push(runs.pop()! + cleanRuns[0]!, ...cleanRuns.slice(1));
   }
   const losses = searches.flatMap((search) => search.losses);
+  const failures = searches.flatMap((search) => search.failures);
   return {
     settings: (searches[0]?.settings ?? []).filter((setting) =>
       searches.every(({ settings }) => settings?.includes(setting)),
@@ -95,21 +91,14 @@ export function sumSearches(searches: readonly RecordedSearch[]): SearchTotals {
     kinds: [...kinds].sort(([, a], [, b]) => b - a),
     unchecked: searches.reduce((sum, { unchecked }) => sum + unchecked, 0),
     losses,
-    failed: searches.reduce((sum, search) => sum + failedIn(search), 0),
-    diverged: sumOf(
-      searches.map((search) =>
-        failedIn(search) === 0 ? 0 : search.failures?.filter(({ diverged }) => diverged).length,
-      ),
-    ),
+    failed: failures.length,
+    diverged: sumOf(failures.map(({ diverged }) => (diverged === true ? 1 : (diverged ?? 0)))),
     allowed: sumOf(searches.map(({ allowed }) => allowed)),
     longestRun: Math.max(...runs),
     lastRun: runs.at(-1)!,
   };
 }
 
-const failedIn = ({ failures, cleanRuns, losses }: RecordedSearch) =>
-  failures?.length ?? cleanRuns.length - 1 - losses.length;
-
-function sumOf(counts: readonly (number | undefined)[]): number | 'unknown' {
-  return counts.every((count) => count !== undefined) ? counts.reduce((a, b) => a + b, 0) : 'unknown';
+export function sumOf(counts: readonly (number | 'unknown')[]): number | 'unknown' {
+  return counts.every((count) => count !== 'unknown') ? counts.reduce((a, b) => a + b, 0) : 'unknown';
 }

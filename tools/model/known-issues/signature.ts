@@ -112,7 +112,7 @@ export interface FailurePart extends Partial<ViolatedInvariant> {
  */
 export function failureParts(failure: FailureDetails): FailurePart[] {
   const { consequence, failover, phase } = failure;
-  const standsAlone = consequence?.violations !== undefined || consequence?.safety === true;
+  const standsAlone = consequence?.violations !== undefined;
   const isUndisturbed = failover === undefined && phase === undefined;
   return [failure, ...(standsAlone ? [consequence] : [])].flatMap(({ kind, id, fields, violations }) =>
     (violations ?? [{ id, fields }]).map((part) => Object.assign({ kind, isUndisturbed }, part)),

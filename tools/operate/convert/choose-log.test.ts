@@ -77,11 +77,11 @@ test('a truncated summary line is rejected', () => {
   }
 });
 
-test('a file of summary lines is read in UTF-8 or UTF-16, and a missing file is reported', (t) => {
+test('a file of summary lines may have a byte order mark, and a missing file is reported', (t) => {
   const file = path.join(temporaryFolder(t), 'group.txt');
   const members = [member('n0 1:0-9'), member('n1 1:0-9')];
   const text = `> npm says what it runs\r\n${members.map(formatMemberLog).join('\r\n')}\r\n\r\n`;
-  for (const bytes of [text, `\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le')]) {
+  for (const bytes of [text, `\ufeff${text}`]) {
     writeFileSync(file, bytes);
     assert.deepEqual(readMemberLogSummaries(file), members);
   }

@@ -3,11 +3,12 @@
 //   terms    term:first index-last index:checksum of the first record
 //   stopped  `cleanly` after a clean stop with the whole log committed, otherwise `killed`
 //   rest     consumer offsets and fully expired queues, as deflated JSON in base64url
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { SetupError } from '../../base/errors.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
-import { decodeText } from '../../base/input/decoded.ts';
+import { readInputText } from '../../base/input/input-file.ts';
+import { inputLimits } from '../../base/input/input-limits.ts';
 import type { CarriedOverState } from './carried.ts';
 import type { TermRun } from './term-runs.ts';
 
@@ -38,7 +39,9 @@ export function readMemberLogSummaries(fileOrLine: string): MemberLogSummary[] {
     if (fileOrLine.includes('=')) return [parseMemberLog(fileOrLine)];
     throw new SetupError(`${fileOrLine}: there is no such file of summary lines.`);
   }
-  const lines = decodeText(readFileSync(file)).split('\n');
+  const text = readInputText(file, inputLimits.settingsBytes);
+  if (typeof text !== 'string') throw new SetupError(`Cannot read ${fileOrLine}: ${text.why}.`);
+  const lines = text.split('\n');
   // Skip the banner that npm prints before a script's output.
   return lines.filter((line) => line.trim() !== '' && !line.startsWith('>')).map(parseMemberLog);
 }

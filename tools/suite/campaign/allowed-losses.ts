@@ -37,8 +37,7 @@ export function allowedLossLines(entries: readonly Entry[]): string[] {
 }
 
 function lossesOf({ schedule: { seed, settings }, allowed = 0, allowedAfter }: Entry) {
-  if (allowedAfter === undefined)
-    return [{ seed, count: allowed, reason: 'whose cause an earlier version did not record' }];
+  if (allowedAfter === undefined) return [{ seed, count: allowed, reason: 'whose cause was not recorded' }];
   const reasons: Record<LossEvent['event'], string> = {
     failover: `in a failover, with ${isSettingTrue(settings.allAckInSyncStateSet) ? 'enableElectUncleanMaster=true' : 'allAckInSyncStateSet=false'}`,
     'power-loss': 'in a power loss, with flushDiskType=ASYNC_FLUSH',

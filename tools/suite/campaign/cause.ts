@@ -29,10 +29,7 @@ export interface FailureCause {
   readonly isArtificial?: true;
   /** The violated check, if the failure is a violation. */
   readonly check?: string;
-  /**
-   * The identity of the failure. Absent for known issues, and in campaign folders written by earlier versions of
-   * Switchlab.
-   */
+  /** The identity of the failure. Without one, as for a known issue, `text` identifies it. */
   readonly key?: CauseKey;
 }
 

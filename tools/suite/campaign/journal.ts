@@ -43,17 +43,14 @@ export interface JournalEntry extends Partial<TimedProgress> {
   readonly evidence?: string;
   /** Whether protected messages were lost. `suspected`: some were missing, but may only have been late. */
   readonly loss?: 'yes' | 'suspected' | 'unknown' | 'no';
-  /**
-   * True if messages were missing and no known issue explains that. Old entries lack this field, and also `failed`,
-   * `diverged` and `allowed`.
-   */
+  /** True if messages were missing and no known issue explains that. */
   readonly missing?: boolean;
   /** The checks that failed. */
   readonly failed?: readonly string[];
   readonly diverged?: boolean;
   /** The number of messages that were lost as the settings allow. */
   readonly allowed?: number;
-  /** The messages counted in `allowed`, by the kind of event that lost them. Old entries lack this field. */
+  /** The messages counted in `allowed`, by the kind of event that lost them. */
   readonly allowedAfter?: AllowedLossCounts;
   readonly origin?: RunOrigin;
   /**
@@ -82,10 +79,7 @@ export interface JournalEntry extends Partial<TimedProgress> {
 export interface Rerun
   extends Pick<JournalEntry, 'schedule' | 'verdict' | 'cause' | 'error'>,
     Pick<TimedProgress, 'startedMs' | 'endedMs'> {
-  /**
-   * What was rerun: the folder name of a finding, or `replay` for a test of the simulator's determinism. Older files
-   * also contain the value `baseline`.
-   */
+  /** What was rerun: the folder name of a finding, or `replay` for a test of the simulator's determinism. */
   readonly of: string;
   readonly isSame: boolean;
 }

@@ -91,10 +91,7 @@ interface Period {
   readonly endedMs: number;
 }
 
-/**
- * Returns summary lines with the number of checked faults per hour, and the completed share of each enumeration.
- * Entries written by earlier versions have no progress data, and are ignored.
- */
+/** Returns summary lines with the number of checked faults per hour, and the completed share of each enumeration. */
 export function progressLines(
   entries: readonly Partial<TimedProgress>[],
   cases: readonly FaultCase[],

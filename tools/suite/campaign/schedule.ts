@@ -13,7 +13,7 @@ export interface Schedule {
   readonly from?: string;
   /** Extra traffic of transactional, timer, POP or retried messages, as the `{pending}` parameter of a step. */
   readonly pending?: string;
-  /** The production workload to run, and the parts to leave out of it. Absent in schedules from earlier versions. */
+  /** The production workload to run, and the parts to leave out of it. */
   readonly workload?: {
     readonly without: readonly WorkloadPart[];
     /**

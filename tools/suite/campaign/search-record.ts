@@ -1,6 +1,6 @@
 // Summarizes a campaign's journal for `matrix/searches.ndjson`.
 import { isUnrealisticDamage } from '../../lab/actions/faults/store-damage.ts';
-import type { RecordedSearch } from '../../model/known-issues/searches.ts';
+import { type RecordedSearch, sumOf } from '../../model/known-issues/searches.ts';
 import type { JournalEntry } from './journal.ts';
 import { totalRunningMs, type TimedProgress } from './progress.ts';
 import { workaroundSettings } from './search-plan.ts';
@@ -37,7 +37,7 @@ export function searchFigures(
         after: [...(injected.at(-1) ?? [])],
         failed: [...failed],
         issues: [...knownIssues],
-        ...(diverged && { diverged }),
+        ...(diverged !== false && { diverged: diverged ?? 'unknown' }),
       });
     if (loss === 'yes' || isDoubted) cleanRuns.push(0);
     if (loss !== 'yes') unchecked += last.length;
@@ -53,12 +53,6 @@ export function searchFigures(
     .filter(([key, value]) => entries.every(({ schedule }) => schedule.settings[key] === value))
     .map(([key, value]) => `${key}=${value}`)
     .sort();
-  // Omit these figures for an old journal, which records neither failed checks nor allowed losses. Otherwise it would
-  // appear to have none.
-  const details = ordinary.every(({ failed }) => failed !== undefined) && {
-    failures,
-    allowed: ordinary.reduce((sum, { allowed = 0 }) => sum + allowed, 0),
-  };
   return {
     started,
     minutes: Math.round(totalRunningMs(entries) / 60_000),
@@ -66,7 +60,8 @@ export function searchFigures(
     faults,
     unchecked,
     losses,
-    ...details,
+    failures,
+    allowed: sumOf(ordinary.map(({ allowed }) => allowed ?? 'unknown')),
     cleanRuns,
   };
 }

@@ -20,16 +20,13 @@ export interface ServersOnSide {
 export interface FailureCase {
   readonly title: string;
   readonly kind: FailureKind;
-  /** The number of replicas, not counting learners. */
+  /** The host or site that fails. */
   readonly area: { readonly kind: 'host' | 'site'; readonly name: string } | null;
   /** The group that is run. */
   readonly group: string;
-  /**
-   * The group's replication mode. This field and `release` are absent in plans from earlier versions, whose groups were
-   * all in controller mode.
-   */
-  readonly roles?: Roles;
-  readonly release?: TopologyGroup['release'];
+  /** The group's replication mode. */
+  readonly roles: Roles;
+  readonly release: TopologyGroup['release'];
   /** The other hosts and groups that are equivalent, and are therefore covered by this case. */
   readonly alike: { readonly hosts: readonly string[]; readonly groups: readonly string[] };
   readonly hasMaster: boolean;

@@ -1,7 +1,6 @@
 import { isMap, parseDocument } from 'yaml';
 import { SetupError } from '../../base/errors.ts';
-import { decodeText } from '../../base/input/decoded.ts';
-import { readInputFile } from '../../base/input/input-file.ts';
+import { readInputText } from '../../base/input/input-file.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
 import { isSettingTrue, type Settings } from '../../base/input/settings-file.ts';
 import { resolveUserPath, userWorkingFolder } from '../../base/paths/user-folder.ts';
@@ -57,10 +56,10 @@ export function withProfileTimeouts(topology: Topology, { keys }: Profile): Topo
  */
 function isTopologyFile(path: string): boolean {
   if (!/\.ya?ml$/i.test(path)) return false;
-  const content = readInputFile(resolveUserPath(path), inputLimits.deploymentBytes);
-  if (!Buffer.isBuffer(content)) return false;
+  const text = readInputText(resolveUserPath(path), inputLimits.deploymentBytes);
+  if (typeof text !== 'string') return false;
   // This parser tolerates syntax errors. They are reported later, with their line, when the topology is read.
-  const { contents } = parseDocument(decodeText(content), { uniqueKeys: false });
+  const { contents } = parseDocument(text, { uniqueKeys: false });
   return isMap(contents) && (contents.has('namesrvs') || contents.has('brokers'));
 }
 

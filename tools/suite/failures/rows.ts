@@ -132,7 +132,7 @@ function lossCell(failure: FailureCase, result: Result | undefined, outage: Outa
 
 function lostCount(result: Result | undefined, outage: Outage | null): number {
   if (result?.messages !== undefined) return result.messages.lost + result.messages.allowed;
-  // Older results lack the judge's message counts, so add up the counts in the outage measurement.
+  // Without a history, only the outage measurement has counts.
   const { messages, workload = [], stockClients = [] } = outage ?? {};
   const counts = [messages, ...workload, ...stockClients.map(({ afterwards }) => afterwards)];
   return counts.reduce((sum, count) => sum + (count?.lost ?? 0), 0);

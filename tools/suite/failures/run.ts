@@ -39,6 +39,7 @@ import type { DryRun } from '../conformance/dry-run.ts';
 import { type ClusterInput, readInputCluster, withProfileTimeouts } from './input.ts';
 import { programFailures, programFeature, type ProgramLimits, programTopology } from './program-cases.ts';
 import { programRowOf, programTableView } from './program-table.ts';
+import { migrateFailurePlan } from './migration/plan.ts';
 import { buildFailureRow } from './rows.ts';
 import { maskClusterSecrets } from './secrets.ts';
 import { failureTableView } from './table.ts';
@@ -46,14 +47,7 @@ import { stockClientsForFailure, type GroupTraffic, type ExcludedTrafficPart, pr
 import { renderMarkdown } from './view.ts';
 import { readHistory } from '../../lab/run/history-file.ts';
 
-type FailurePlan = {
-  readonly notes: readonly string[];
-  readonly caveat?: string;
-  /** Set if the user's cluster ran on the default target, which says nothing about their release. */
-  readonly lacksRelease?: true;
-  /** The errors that `doctor` found in the cluster's files. Absent in old plans. */
-  readonly fixFirst?: readonly string[];
-} & (
+type PlannedTable = { readonly notes: readonly string[] } & (
   | {
       readonly cluster: string;
       readonly cases: readonly FailureCase[];
@@ -61,6 +55,14 @@ type FailurePlan = {
     }
   | { readonly program: string; readonly titles: readonly string[] }
 );
+
+type FailurePlan = PlannedTable & {
+  readonly caveat?: string;
+  /** Set if the user's cluster ran on the default target, which says nothing about their release. */
+  readonly lacksRelease?: true;
+  /** The errors that `doctor` found in the cluster's files. */
+  readonly fixFirst: readonly string[];
+};
 
 export interface FailureOptions extends ProgramLimits {
   /**
@@ -75,7 +77,7 @@ export interface FailureOptions extends ProgramLimits {
 }
 
 interface Generated {
-  readonly plan: FailurePlan;
+  readonly plan: PlannedTable;
   readonly feature: string;
   readonly groups: readonly string[];
 }
@@ -224,18 +226,17 @@ function selected(titles: readonly string[], wanted: readonly string[]): string[
   return titles.filter((title) => wanted.length === 0 || wanted.includes(title));
 }
 
+function readFailurePlan(runFolder: string): FailurePlan {
+  return migrateFailurePlan(JSON.parse(readFileSync(path.join(runFolder, planFile), 'utf8'))) as FailurePlan;
+}
+
 /** Writes the table of a run into its folder, and returns the report with that table and the losses that it shows. */
 export function withFailureTable(
   report: RunReport,
   runFolder: string,
   compareWithBaseline: (results: readonly ScenarioResult[]) => readonly ScenarioResult[],
 ): RunReport {
-  const {
-    caveat,
-    lacksRelease,
-    fixFirst = [],
-    ...plan
-  } = JSON.parse(readFileSync(path.join(runFolder, planFile), 'utf8')) as FailurePlan;
+  const { caveat, lacksRelease, fixFirst, ...plan } = readFailurePlan(runFolder);
   const { values, view, isMeasured } = tableOf(plan, report, runFolder);
   const strandedIn = ({ name }: ScenarioResult) => {
     const row = 'cluster' in values ? values.rows.find(({ failure }) => failure === name) : undefined;
@@ -270,7 +271,7 @@ export function withFailureTable(
   return judged;
 }
 
-function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {
+function tableOf(plan: PlannedTable, report: RunReport, runFolder: string) {
   const { notes } = plan;
   const server = reportTitle({
     ...report,

@@ -17,7 +17,7 @@ export interface MatrixCell {
   readonly reference: string | null;
   readonly observed: string | null;
   readonly verdict: Verdict | null;
-  /** What the verdict means for the run, given `--known-failing`. Absent without a verdict, and in older files. */
+  /** What the verdict means for the run, given `--known-failing`. Absent without a verdict. */
   readonly outcome?: Outcome;
   readonly knownIssues?: readonly string[];
   /** True if the cell failed before it tested anything, because its servers did not start. */
@@ -57,7 +57,7 @@ export const matrixSchema = 2;
 /** The contents of `matrix.json`. Times are in ms. */
 export interface Matrix {
   readonly schema: typeof matrixSchema;
-  /** Absent in older files. */
+  /** Derived from the cells when the file is written. */
   readonly outcome?: Outcome;
   readonly run: string;
   readonly seed: number;

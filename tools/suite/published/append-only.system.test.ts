@@ -6,6 +6,9 @@ import { execaSync } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { recordFilePatterns } from '../../model/known-issues/record-lines.ts';
 
+/** Increase this in the commit that converts the records to a new format. */
+const recordFormat = 2;
+
 const git = (...args: string[]) => execaSync('git', args, { cwd: projectRoot, lines: true }).stdout;
 const skip = !existsSync(path.join(projectRoot, '.git')) && 'needs a git checkout';
 
@@ -25,8 +28,8 @@ function removedSince(commit: string, file: string): string[] {
 }
 
 test('no committed record has been deleted or edited', { skip }, () => {
-  // The rule holds from the commit that added this test.
-  const first = git('log', '--follow', '--diff-filter=A', '--format=%H', '--', import.meta.filename).at(-1) ?? 'HEAD';
+  const conversions = git('log', `-Gconst recordFormat = ${recordFormat};`, '--format=%H', '--', import.meta.filename);
+  const first = conversions.at(-1) ?? 'HEAD';
   const commits = git('rev-list', `${first}..HEAD`, '--', ...recordFilePatterns);
   for (const commit of [first, ...commits])
     for (const change of git('diff', '--numstat', '--no-renames', commit, '--', ...recordFilePatterns)) {

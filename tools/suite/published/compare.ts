@@ -2,7 +2,6 @@ import { inheritedRelease } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { nearestRelease } from '../../model/known-issues/apache-releases.ts';
 import type { RecordedResult } from '../../model/known-issues/recorded-results.ts';
-import { findingWithoutLocation } from '../report/findings.ts';
 import { matchesEarlierLoss, type LossPart } from '../report/loss.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import type { PublishedChange, RunReport, ScenarioResult, ScenarioRun } from '../report/types.ts';
@@ -84,7 +83,7 @@ export function changeFromBaseline(
   buildIssues?: readonly string[],
 ): PublishedChange {
   const decided = before?.results.filter(isDecided) ?? [];
-  // A result without a hash may be of an older text of the scenario, so it counts only if there is no other.
+  // A result without a hash may be of another text of the scenario, so it counts only if there is no other.
   const current = decided.filter(({ hash }) => hash === now.hash || now.hash === undefined);
   const earlier = current.length > 0 ? current : decided.filter(({ hash }) => hash === undefined);
   if (before === undefined || earlier.length === 0 || !isDecided(now)) return 'not-compared';
@@ -99,16 +98,9 @@ export function changeFromBaseline(
     );
     return before.dependsOnTiming || !isRepeated ? 'passed-this-time' : 'fixed';
   }
-  const isOld = (finding: string) =>
-    earlier.some(
-      (earlierResult) =>
-        earlierResult.findings?.includes(finding) ??
-        oldFindings(earlierResult).includes(findingWithoutLocation(finding)),
-    );
-  if (now.verdict === 'fail' && (now.findings ?? oldFindings(now)).some((finding) => !isOld(finding)))
-    return 'new-failure';
-  // Old reports do not name their known issues.
-  if (now.verdict === 'deviates' && now.issues === undefined && !earlier.some(hasFailed)) return 'new-failure';
+  const isOld = (finding: string) => earlier.some(({ findings }) => findings?.includes(finding));
+  if (now.verdict === 'fail' && !now.findings?.every(isOld)) return 'new-failure';
+  if (now.verdict === 'deviates' && !earlier.some(hasFailed) && now.issues === undefined) return 'new-failure';
   // Ignore the known issues of the final audit, which vary with the ending and with timing. The audit's losses are
   // compared below.
   const isNew = issuesInSteps(now).some((id) => earlier.every(({ issues }) => !issues?.includes(id)));
@@ -124,10 +116,6 @@ export function changeFromBaseline(
 
 function issuesInSteps({ issues = [], inAudit = [] }: RecordedResult): string[] {
   return issues.filter((id) => !inAudit.includes(id));
-}
-
-function oldFindings({ verdict, failure = '' }: RecordedResult): string[] {
-  return verdict === 'fail' ? failure.split(', ') : [];
 }
 
 function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): PublishedChange[] {
@@ -146,7 +134,7 @@ function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): P
     const hasSize = isKnown || part.count === undefined || isAmong(parts.filter(({ count }) => count !== undefined));
     if (isAmong(parts)) return hasSize ? 'unchanged' : 'not-compared';
     if (isKnown && matchesEarlierLoss(part, parts, timingFactor)) return 'larger-loss';
-    // Old results do not say where a loss was, or how large.
+    // A loss of unknown place and size can neither match nor differ.
     const isUndescribed = losing.every(({ losses }) => losses === undefined) && losing.length > 0;
     const isUntried = part.ending !== undefined && earlier.every(({ ending }) => ending !== part.ending);
     return isUndescribed || isUntried ? 'not-compared' : 'new-failure';

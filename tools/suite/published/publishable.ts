@@ -76,7 +76,7 @@ export function publishableFailovers(report: RunReport, table: MeasuredTable): F
       lost: row.loss === 'no' ? 0 : row.loss === 'yes' ? (row.lostMessages ?? 'some') : 'unknown',
       stopped: row.writesContinue === 'no' ? 'unending' : (row.stoppedMs ?? 'unknown'),
       missing: isMissing || undefined,
-      allowed: messages?.allowed,
+      allowed: messages?.allowed ?? 'unknown',
       failed: failed.length === 0 ? undefined : failed,
       unexplained: verdict === 'fail' || undefined,
       issues: knownIssues && [...knownIssues],

@@ -194,7 +194,7 @@ function observedChanges(scenario: string, a: ScenarioResult, b: ScenarioResult)
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((what) => {
     const from = before.get(what);
     const to = after.get(what);
-    // The list of faults repeats other observations, and older reports lack it.
+    // The list of faults repeats other observations.
     if (from === to || what === auditNotes.faults) return [];
     const areMeasured = typeof from === 'number' && typeof to === 'number' && Math.min(from, to) >= countsBelow;
     if (areMeasured && !differs(from, to, numberFactor, 0)) return [];

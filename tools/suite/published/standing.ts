@@ -45,7 +45,7 @@ export const referenceProfile = 'compressed';
 /** The current scenario hashes for published runs of Apache's server, and for those of Switchlab's own. */
 export type CurrentHashes = Readonly<Record<'apache' | 'reference', ScenarioHashes>>;
 
-type Outcome = Pick<RecordedResult, 'verdict' | 'loss' | 'losses' | 'missing'>;
+type Outcome = Pick<RecordedResult, 'verdict' | 'loss' | 'missing'>;
 
 /** Orders results by severity; lower is worse: data loss, other failures, missing messages, a pass, and no result. */
 export function resultSeverityRank(result: Outcome): number {
@@ -59,11 +59,8 @@ export function resultSeverityRank(result: Outcome): number {
   return tier * verdicts.length + verdictRank(result.verdict);
 }
 
-/**
- * Whether messages were missing that no known issue explains, although no loss was proven. Old results lack `missing`.
- */
-export const hasUnexplainedMissingMessages = ({ missing, verdict, loss, losses }: Outcome): boolean =>
-  missing ?? (verdict !== 'deviates' && loss === 'unknown' && losses !== undefined);
+/** Whether messages were missing that no known issue explains, although no loss was proven. */
+export const hasUnexplainedMissingMessages = ({ missing }: Outcome): boolean => missing === true;
 
 export const hasFailed = ({ verdict, loss }: Outcome) => verdict === 'fail' || verdict === 'deviates' || loss === 'yes';
 export const isDecided = (result: Outcome) => result.verdict === 'pass' || hasFailed(result);

@@ -79,7 +79,7 @@ const singleFailure = z.strictObject({
       }),
     )
     .optional(),
-  safety: z.literal(true).optional().describe('A safety assertion failed: no timing can cause this.'),
+
   isLate: z.literal(true).optional().describe('An assertion or lapse that a late server or message can cause.'),
   busy: z.string().optional().describe('What was measured, if the machine was busy.'),
   phase: z.string().optional().describe('What the final audit was doing.'),
@@ -95,7 +95,6 @@ export const failureDetailsSchema = singleFailure
   })
   .meta({
     id: 'failureDetails',
-    description:
-      'Structured details of a failure. Absent in reports from earlier versions, and for a step that never ran.',
+    description: 'Structured details of a failure. Absent for a step that never ran.',
   })
   .optional();

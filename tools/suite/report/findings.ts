@@ -27,15 +27,8 @@ export function unexplainedFailureKeys(result: ScenarioResult): string[] {
   return [...new Set([...ofRun, ...(result.runs ?? []).flatMap(({ findings = [] }) => findings)])].sort();
 }
 
-/** Removes the `@ step` part from a finding's key, giving the form that old results record. */
-export function findingWithoutLocation(finding: string): string {
+function findingWithoutLocation(finding: string): string {
   return finding.split(' @ ')[0]!;
-}
-
-/** The number of the step in which a finding occurred. Undefined for the final audit, and for a loss. */
-export function stepOfFinding(finding: string): number | undefined {
-  const [, step] = / @ step (\d+)/.exec(finding) ?? [];
-  return step === undefined ? undefined : Number(step);
 }
 
 /** Returns the violated check that a finding's key names. Returns undefined for another kind of failure. */

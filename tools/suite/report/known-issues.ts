@@ -93,9 +93,7 @@ function deviationOf({ id, title, references }: KnownIssue) {
  * has not passed.
  */
 export function withNotedIssues(result: ScenarioResult): ScenarioResult {
-  const notes = result.observations.filter(
-    ({ what }) => what === auditNotes.knownIssue || what === auditNotes.knownLoss,
-  );
+  const notes = result.observations.filter(({ what }) => what === auditNotes.knownIssue);
   const noted = notes.flatMap(({ value }) => knownIssues().find(({ id }) => id === value) ?? []);
   if (noted.length === 0) return result;
   const all = new Set([...(result.knownIssues ?? []), ...noted.map(({ id }) => id)]);

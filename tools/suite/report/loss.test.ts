@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { mergeWithRerun } from '../conformance/verdict/confirm.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from './fixture/failed.ts';
@@ -14,7 +13,7 @@ const noting = (what: string) => ({ ...passed, observations: [{ what, value: 'x'
 
 test('missing messages are a loss only if timing cannot explain them', () => {
   const slow = scenarioWith('x', failedStepWith([missing], 'Inconclusive'));
-  for (const result of [certain, noting(auditNotes.knownLoss)]) assert.equal(lossOf(result).answer, 'yes');
+  assert.equal(lossOf(certain).answer, 'yes');
   for (const result of [uncertain, slow, { ...passed, verdict: 'inconclusive' as const }])
     assert.equal(lossOf(result).answer, 'unknown');
   assert.equal(lossOf(noting('anything else')).answer, 'no');

@@ -81,8 +81,6 @@ function lossOfRun(result: Result): Loss {
       return [{ part, isCertain: hadTime || isSafetyViolation(violation) }];
     }),
   );
-  if (observations.some(({ what }) => what === auditNotes.knownLoss))
-    found.push({ part: { kind: 'scheduled', ...inAuditAt(Infinity) }, isCertain: true });
   // If any loss is certain, list only the certain ones. Messages that might still have arrived then count as unchecked,
   // as they do in `messages`.
   const listed = found

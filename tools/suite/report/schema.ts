@@ -84,7 +84,7 @@ export const lossSchema = z
     parts: z.array(
       z.strictObject({
         kind: z.enum(lossKinds),
-        count: countSchema.optional().describe('Messages, or queues. Absent in old reports.'),
+        count: countSchema.optional().describe('Messages, or queues.'),
         step: z
           .int()
           .min(1)
@@ -94,7 +94,7 @@ export const lossSchema = z
       }),
     ),
   })
-  .meta({ id: 'loss', description: 'Whether messages were lost that the settings protect. Absent in old reports.' });
+  .meta({ id: 'loss', description: 'Whether messages were lost that the settings protect.' });
 
 const messages = z
   .strictObject({
@@ -121,7 +121,7 @@ const messages = z
   })
   .meta({
     id: 'messages',
-    description: 'What became of the acknowledged messages. Absent if there were none, and in old reports.',
+    description: 'What became of the acknowledged messages. Absent if there were none.',
   });
 
 export const scenarioRunSchema = z
@@ -145,13 +145,8 @@ export const scenarioSchema = z
     id: z
       .string()
       .optional()
-      .describe(
-        'Stable id, from the tag @id:…; a row of an outline appends its own. Absent without that tag, and in older reports.',
-      ),
-    hash: z
-      .string()
-      .optional()
-      .describe('Of its steps and tables, the files that they name, and the profile. Absent in older reports.'),
+      .describe('Stable id, from the tag @id:…; a row of an outline appends its own. Absent without that tag.'),
+    hash: z.string().optional().describe('Of its steps and tables, the files that they name, and the profile.'),
     releases: z
       .array(z.string())
       .optional()
@@ -161,7 +156,7 @@ export const scenarioSchema = z
     plannedEnding: z
       .enum(endingChoices)
       .optional()
-      .describe('The value of --ending that repeats its ending. Absent with --no-endings, and in old reports.'),
+      .describe('The value of --ending that repeats its ending. Absent with --no-endings.'),
     plannedFaults: z
       .array(z.string())
       .optional()
@@ -175,12 +170,9 @@ export const scenarioSchema = z
     checks: z
       .array(z.string())
       .optional()
-      .describe("The judge's checks that had evidence, whether they passed or not. Absent in old reports."),
-    judge: z.int().optional().describe('The version of the checks that gave the verdict. Absent in older results.'),
-    savesChecks: z
-      .literal(true)
-      .optional()
-      .describe('Its evidence has the input of each message check. Absent in old reports.'),
+      .describe("The judge's checks that had evidence, whether they passed or not."),
+    judge: z.int().optional().describe('The version of the checks that gave the verdict.'),
+    savesChecks: z.literal(true).optional().describe('Its evidence has the input of each message check.'),
     uri: z.string().describe("Feature file, relative to the project's folder."),
     line: countSchema,
     feature: z.string(),
@@ -196,7 +188,7 @@ export const scenarioSchema = z
     failure,
     failureDetails: failureDetailsSchema,
     deviation: z.string().nullable().describe('Reason and reference of the known issue.'),
-    knownIssue: z.string().optional().describe('Id of that issue. Older reports do not have it.'),
+    knownIssue: z.string().optional().describe('Id of that issue.'),
     knownIssues: z
       .array(z.string())
       .optional()
@@ -321,9 +313,7 @@ export const runReportSchema = z
         }),
       )
       .optional()
-      .describe(
-        'The verdict of each statement that a scenario is about. Absent if there is none, and in older reports.',
-      ),
+      .describe('The verdict of each statement that a scenario is about. Absent if there is none.'),
     failOn: z.array(z.enum(gateConditions)).optional().describe('The value of --fail-on.'),
     baseline: z.string().optional().describe('The path of --baseline.'),
     ending: z.enum(endingChoices).optional().describe('The value of --ending.'),
@@ -335,10 +325,10 @@ export const runReportSchema = z
     selected: z
       .array(z.string())
       .optional()
-      .describe('The scenarios that must have a result: the id of each, or its file and title. Absent in old reports.'),
+      .describe('The scenarios that must have a result: the id of each, or its file and title.'),
     startedMs: z.number(),
     durationMs: z.number().describe('For merged shards or a resumed run, the sum of the parts.'),
-    hardware: z.string().optional().describe('Processors, memory and platform. Older reports do not have it.'),
+    hardware: z.string().optional().describe('Processors, memory and platform.'),
     versions: z.record(z.string(), z.string()).describe('Versions of the software that ran, by name.'),
     scenarios: z
       .array(scenarioSchema)

@@ -121,7 +121,6 @@ export function optionWithoutEndings({ skipsEndings, ending, table }: SelectedRe
 }
 
 export function faultsLeftOutOfGate({ scenarios, selection, shard = null, left = 0 }: SelectedResults): string[] {
-  // Older reports do not record their faults.
   const isGate = scenarios.some(({ plannedFaults }) => plannedFaults) && selection?.tags?.includes(gateTag);
   return isGate ? omittedGateFaultLines(scenarios, shard !== null && left === 0) : [];
 }

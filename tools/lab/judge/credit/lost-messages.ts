@@ -1,4 +1,5 @@
 // Decides whether the mechanism of a known issue can have lost a message, or delivered it too early.
+import escapeRegExp from 'escape-string-regexp';
 import type { MessageOrigin, ViolatedInvariant, LossTrait } from '../../../base/failure.ts';
 import type { ProcessEvidence } from './issue-evidence.ts';
 import { type LineTime, matchingLineTimes } from './log-times.ts';
@@ -19,14 +20,12 @@ const lagMs = 100;
  */
 export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, 'origins' | 'keys'>): LostMessage[] {
   if (origins === undefined) return keys.map((key) => ({ key }));
-  return origins.flatMap((origin) => {
-    // Results saved in an older format have only the times of the first and the last acknowledgement.
-    const { fromMs, untilMs, sends = [[fromMs, fromMs] as const, [untilMs, untilMs] as const] } = origin;
-    return sends.map(([sentMs, answeredMs], i) => ({
+  return origins.flatMap((origin) =>
+    (origin.sends ?? []).map(([sentMs, answeredMs], i) => ({
       key: origin.keys?.[i],
       send: { origin, sentMs, answeredMs },
-    }));
-  });
+    })),
+  );
 }
 
 /** Returns the lost messages that meet every condition of a known issue's loss mechanism. */
@@ -37,10 +36,7 @@ export function messagesLostByMechanism(
 ): LostMessage[] {
   const has = ({ send }: LostMessage, trait: LossTrait) => send?.origin.traits?.includes(trait) === true;
   const isTimed = Object.keys(timing).length > 0;
-  // Results saved in an older format, without a history, have no traits. Their messages are matched by their times
-  // alone.
-  const hasTraits = (message: LostMessage) =>
-    (isTimed && message.send?.origin.traits === undefined) || traits.every((trait) => has(message, trait));
+  const hasTraits = (message: LostMessage) => traits.every((trait) => has(message, trait));
   const fitting = messages
     .filter(
       (message) =>
@@ -59,7 +55,7 @@ export function messagesLostByMechanism(
 function isNamedIn(pattern: string, processes: readonly ProcessEvidence[]): (message: LostMessage) => boolean {
   const found = processes.flatMap(({ logs }) => logs()).flatMap((log) => log.match(new RegExp(pattern, 'g')) ?? []);
   const text = found.join('\n');
-  return ({ key }) => key !== undefined && new RegExp(String.raw`(?<![\w-])${escaped(key)}(?![\w-])`).test(text);
+  return ({ key }) => key !== undefined && new RegExp(String.raw`(?<![\w-])${escapeRegExp(key)}(?![\w-])`).test(text);
 }
 
 function hasTiming(
@@ -112,8 +108,4 @@ function covers(period: LogPeriod | undefined, timesOf: TimesOf): (fromMs: numbe
     return end === undefined || breaks.some(isBroken) ? [] : [{ earliestMs, latestMs: end.latestMs + lagMs }];
   });
   return (fromMs, toMs = fromMs) => spans.some(({ earliestMs, latestMs }) => earliestMs <= fromMs && toMs <= latestMs);
-}
-
-function escaped(text: string): string {
-  return text.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
 }

@@ -132,10 +132,7 @@ export interface MessageFollowUp {
   readonly delayMs?: number;
 }
 
-/**
- * How a received message differs from what was sent. The fields are absent if it does not differ, and in ledgers
- * written by earlier versions.
- */
+/** How a received message differs from what was sent. The fields are absent if it does not differ. */
 export interface MessageAlteration {
   /** A phrase that follows `messages arrived`, such as `without their tags`. */
   readonly altered?: string;

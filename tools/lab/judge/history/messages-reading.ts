@@ -139,7 +139,7 @@ export interface MessagesReading extends BaseReading, Omit<MessageRows, 'stored'
    * triggers.
    */
   readonly fields?: FailureFields;
-  /** Set only in histories of format version 1, which saved the workload's messages already classified. */
+  /** The kind of loss, for a reading that lacks the observations from which it follows. */
   readonly marks?: Pick<Violation, 'id' | 'isOvertaken'>;
 }
 

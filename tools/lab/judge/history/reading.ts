@@ -100,7 +100,7 @@ export type LossTolerance =
       readonly untilMs: number;
       readonly awayMs?: number;
     }
-  /** Losses in explicit periods. Histories of format version 1 saved these periods instead of the settings. */
+  /** Losses in explicit periods. */
   | { readonly of: 'periods'; readonly periods: readonly LossAllowance[] };
 
 /** What had happened to a broker group at the time of a reading. */

@@ -16,7 +16,7 @@ export interface ServedQueue {
   readonly messages: readonly QueueEntry[];
   /**
    * The commit log offsets in the queue's entries. They are used instead of `messages` for a slave that serves no
-   * messages. Histories in older formats lack them.
+   * messages.
    */
   readonly physicalOffsets?: readonly number[];
 }

@@ -4,7 +4,6 @@ import { readFileSync, statSync } from 'node:fs';
 import type { BaseClientOptions } from '../../../../reference-impl/client/operator.ts';
 import { createProducer } from '../../../../reference-impl/client/producer.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { encodingOf } from '../../../base/input/decoded.ts';
 import { readErrorText } from '../../../base/input/input-file.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { toPrintableLine } from '../../../base/text/one-line.ts';
@@ -29,11 +28,12 @@ export function parseFeed(text: string): Feed {
   const [, topic, tag, given] = /^([\w%|-]{1,127})(?::([^=]+))?=(.+)$/s.exec(text) ?? [];
   if (topic === undefined || given === undefined)
     throw new SetupError(`--feed needs a topic and a body, such as 'orders={"id":{n}}' or orders:created=@order.json.`);
-  const body = given.startsWith('@') ? readBody(given.slice(1)) : given;
+  const body = given.startsWith('@') ? readBody(given.slice(1)) : Buffer.from(given);
   return {
     topic,
     tag,
-    body: (n) => (typeof body === 'string' ? Buffer.from(body.replaceAll('{n}', String(n))) : body),
+    // A binary body is sent unchanged, even if it happens to contain the placeholder.
+    body: (n) => (isUtf8(body) ? Buffer.from(body.toString().replaceAll('{n}', String(n))) : body),
   };
 }
 
@@ -74,14 +74,13 @@ export function startFeeds(
   };
 }
 
-function readBody(name: string): string | Buffer {
+function readBody(name: string): Buffer {
   const file = resolveUserPath(name);
   try {
     const stats = statSync(file);
     if (!stats.isFile() || stats.size === 0 || stats.size > bodyBytesMax)
       throw new Error(`it must be a file of 1 byte to ${bytesText(bodyBytesMax)}`);
-    const bytes = readFileSync(file);
-    return isUtf8(bytes) || encodingOf(bytes) !== 'utf-8' ? new TextDecoder(encodingOf(bytes)).decode(bytes) : bytes;
+    return readFileSync(file);
   } catch (thrown) {
     throw new SetupError(`--feed cannot use ${toPrintableLine(name)}: ${readErrorText(thrown)}.`);
   }

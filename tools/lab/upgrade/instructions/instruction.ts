@@ -102,7 +102,7 @@ export const instructionPartSchema = z.discriminatedUnion('kind', [
     task: z.enum(['write', 'check']),
     of: z.discriminatedUnion('kind', [editPart, settingsPart]),
   }),
-  /** A command that is already quoted, from a legacy instruction or a `run` step. It can have several lines. */
+  /** A command that is already quoted, such as that of a `run` step. It can have several lines. */
   z.strictObject({ kind: z.literal('shell'), line: z.string() }),
 ]);
 

@@ -2,7 +2,6 @@
 // globalWhiteRemoteAddresses: [..]
 // accounts: [{accessKey, secretKey, whiteRemoteAddress, admin, defaultTopicPerm, topicPerms, ..}]
 import { compileAddressPattern } from '../../../../reference-impl/access/accounts/white-address.ts';
-import { decodeText } from '../../../base/input/decoded.ts';
 import {
   findAccountsStructureError,
   findIllegalYamlText,
@@ -40,7 +39,7 @@ export function embeddedAccountsFiles({ path, kind, tree }: KubernetesResource):
       ]) => (hasAccounts(name, text ?? '') ? [readAccounts({ path, text: '\n'.repeat(line) + (text ?? '') })] : []),
     ),
     ...encoded.flatMap(([name, { text: base64, line }]) => {
-      const text = decodeText(Buffer.from(base64 ?? '', 'base64'));
+      const text = Buffer.from(base64 ?? '', 'base64').toString();
       return hasAccounts(name, text) ? [atLine(line, readAccounts({ path, text }))] : [];
     }),
   ];

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import escapeRegExp from 'escape-string-regexp';
 import type { FileAccess } from './reader.ts';
 
 /**
@@ -47,9 +48,7 @@ export function localFilesForPath(asked: string, reader: string, around: FileAcc
 
 /** A pattern for one path segment, in which variables match anything: `broker-$i.conf`, `$(hostname).conf`. */
 function patternOf(part: string): RegExp {
-  const pieces = part
-    .split(/\$\([^)]*\)|\$\{[^}]*\}|\$\w+/)
-    .map((piece) => piece.replaceAll(/[^\w-]/g, String.raw`\$&`));
+  const pieces = part.split(/\$\([^)]*\)|\$\{[^}]*\}|\$\w+/).map(escapeRegExp);
   return new RegExp(`^${pieces.join('.+')}$`);
 }
 

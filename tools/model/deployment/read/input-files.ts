@@ -1,8 +1,7 @@
 import { readdirSync, type Stats, statSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllProperties, type PropertyLine } from '../../../../reference-impl/config/properties.ts';
-import { decodeText } from '../../../base/input/decoded.ts';
-import { readErrorText, readInputFile, type UnreadableInput } from '../../../base/input/input-file.ts';
+import { readErrorText, readInputFile, textOfInput, type UnreadableInput } from '../../../base/input/input-file.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import { parseProxyConfig } from './proxy-file.ts';
 import type { FolderOwner, UncheckedInput } from '../platforms/workload.ts';
@@ -51,8 +50,8 @@ export class InputFiles {
   /** Text of a manifest, script or similar file. Null when there is no such file, or when it was skipped. */
   text(file: string): string | null {
     if (!this.isFile(file)) return null;
-    const content = this.#content(file, inputLimits.deploymentBytes);
-    if (Buffer.isBuffer(content)) return decodeText(content);
+    const content = textOfInput(this.#content(file, inputLimits.deploymentBytes));
+    if (typeof content === 'string') return content;
     this.skip(file, content.why);
     return null;
   }
@@ -85,7 +84,7 @@ export class InputFiles {
     const place = this.place(file);
     const content =
       this.#contents.get(`${inputLimits.deploymentBytes} ${place}`) ?? readInputFile(place, inputLimits.settingsBytes);
-    return Buffer.isBuffer(content) ? decodeText(content) : content;
+    return textOfInput(content);
   }
 
   isFile(file: string): boolean {

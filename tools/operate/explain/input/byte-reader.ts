@@ -51,10 +51,13 @@ export async function gunzipIfCompressed(reader: ByteReader): Promise<ByteReader
 /** Magic numbers of gzip, xz, bzip2, zstd, 7z, rar, and the first part of a split zip, in hexadecimal. */
 const otherPacking = /^(?:1f8b|fd377a585a|425a683[1-9]3141|28b52ffd|377abcaf|526172211a|504b0708)/;
 
-export async function detectStreamFormat(reader: ByteReader): Promise<'text' | 'tar' | 'zip' | 'unsupported'> {
+export async function detectStreamFormat(
+  reader: ByteReader,
+): Promise<'text' | 'utf-16' | 'tar' | 'zip' | 'unsupported'> {
   const start = await reader.peek(tarBlockBytes);
   if (start.toString('latin1', 0, 4) === 'PK\u0003\u0004') return 'zip';
   if (isTarHeader(start)) return 'tar';
+  if (/^(?:fffe|feff)/.test(start.toString('hex', 0, 2))) return 'utf-16';
   return otherPacking.test(start.toString('hex', 0, 8)) ? 'unsupported' : 'text';
 }
 

@@ -1,8 +1,6 @@
-import { isAscii } from 'node:buffer';
 import { createReadStream, statSync } from 'node:fs';
 import path from 'node:path';
-import { TextDecoder } from 'node:util';
-import { encodingOf } from '../../../base/input/decoded.ts';
+import { StringDecoder } from 'node:string_decoder';
 import type { FragmentMatcher } from '../diagnosis/matcher.ts';
 import { type ArchiveMember, tarMembers, zipMembers } from './archives.ts';
 import { ByteReader, type Bytes, chunkBytes, gunzipIfCompressed, detectStreamFormat } from './byte-reader.ts';
@@ -51,10 +49,12 @@ export async function readLogFiles({ base, logs, unread }: FoundFiles, matcher: 
         const start = await bytes.peek(2);
         if (start.length === 0 && archiveNamePattern.test(name)) throw new Error('it is empty');
         if (start.length === 0) evidence.emptyFiles++;
-        const decode = decoderOf(encodingOf(start));
-        for await (const chunk of bytes.rest()) log.take(decode(chunk));
+        // A log may quote any bytes, so they are not refused as in other files.
+        const decoder = new StringDecoder();
+        for await (const chunk of bytes.rest()) log.take(decoder.write(chunk));
         return;
       }
+      if (format === 'utf-16') throw new Error('it is in UTF-16: save it as UTF-8');
       if (format === 'unsupported') throw new Error(unsupportedArchiveReason);
       if (depth === nestingMax || (format === 'zip' && (file === null || bytes !== stored)))
         throw new Error('unpack it first');
@@ -89,18 +89,4 @@ export async function readLogFiles({ base, logs, unread }: FoundFiles, matcher: 
     }
   }
   return evidence;
-}
-
-/**
- * Returns a decoder for consecutive chunks of a file. An ASCII chunk, the usual case, is only copied, unless the
- * previous chunk ended inside a multi-byte character.
- */
-function decoderOf(encoding: string): (chunk: Buffer) => string {
-  const decoder = new TextDecoder(encoding);
-  let isBetweenCharacters = true;
-  return (chunk) => {
-    if (decoder.encoding === 'utf-8' && isBetweenCharacters && isAscii(chunk)) return chunk.toString('latin1');
-    isBetweenCharacters = isAscii(chunk.subarray(-1));
-    return decoder.decode(chunk, { stream: true });
-  };
 }

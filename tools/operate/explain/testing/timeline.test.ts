@@ -311,9 +311,9 @@ test('a file that cannot be opened is reported, and the others are read', async 
   assert.match(incident.problems.join('\n'), /^closed\.log was not read: /);
 });
 
-test('logs in UTF-16, as PowerShell writes them, are read', async () => {
+test('logs in UTF-16, as PowerShell writes them, are refused with that cause', async () => {
   await using wide = await changed((file, text) => writeFileSync(file, Buffer.from(`\ufeff${text}`, 'utf16le')));
-  assert.deepEqual(await answers(wide.path), [summary]);
+  await assert.rejects(answers(wide.path), /it is in UTF-16: save it as UTF-8/);
 });
 
 test('input without any RocketMQ log line is rejected', async () => {

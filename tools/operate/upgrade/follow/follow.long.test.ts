@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { plainStepsFile } from './plain-steps.fixture.ts';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
@@ -10,7 +11,7 @@ import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan, withAcceptedIssues } from '../../../lab/upgrade/plan-file.ts';
 import { planForServers } from '../testing/planned.fixture.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import { type StepsFile, stepsFileName, buildStepsFile } from '../runbook/steps-file.ts';
+import { type StepsFile, stepsFileName } from '../runbook/steps-file.ts';
 import { type Machines, createMachines, startAll } from '../testing/stand-ins/machines.fixture.ts';
 import { onDistributions } from '../testing/stand-ins/samples.fixture.ts';
 import { copySamples, deadlineMs, startFollow, withLocalAddresses } from './followed.fixture.ts';
@@ -35,7 +36,7 @@ async function running({ sample, plan, from }: Upgrade, scratch: string) {
   const { script } = await planForServers(sampleServers(['.'], { base: folder }), staysOpen, next, old);
   const { setUp } = onDistributions(folder, { old: old.rocketmq!, new: next.rocketmq! });
   const machines = await createMachines({ folder, setUp, profile, scratch: path.join(scratch, 'lab') });
-  const steps = buildStepsFile({ plan: readPlan(plan), from: old, to: next }, script, null);
+  const steps = plainStepsFile({ plan: readPlan(plan), from: old, to: next }, script);
   return { machines, runbook: withLocalAddresses(steps, machines) };
 }
 

@@ -10,7 +10,7 @@ import { completeSteps, type UpgradeProgress } from './progress.ts';
  * @param verdict the result that `follow` prints
  */
 export function upgradeRecordMarkdown(runbook: StepsFile, progress: UpgradeProgress, verdict: string): string {
-  const { title, from, to, warnings = [] } = runbook;
+  const { title, from, to, warnings } = runbook;
   const { events } = progress;
   return [
     `# ${title}`,

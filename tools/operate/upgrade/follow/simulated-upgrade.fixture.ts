@@ -4,9 +4,10 @@ import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { planForServers } from '../testing/planned.fixture.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { type StepsFile, buildStepsFile } from '../runbook/steps-file.ts';
+import { type StepsFile } from '../runbook/steps-file.ts';
 import { UpgradeTracker } from './tracker.ts';
 import { initialProgress, type UpgradeProgress } from './progress.ts';
+import { plainStepsFile } from './plain-steps.fixture.ts';
 import { SimulatedCluster } from './simulated-cluster.fixture.ts';
 
 /** Returns the steps of a plan that upgrades these servers from `release` to 5.3.3. */
@@ -18,7 +19,7 @@ export async function runbookFor(
   const from = nonLaunchingTarget(parseOneTarget(release));
   const to = nonLaunchingTarget(parseOneTarget('5.3.3'));
   const { script } = await planForServers(servers, planName, to, from);
-  return buildStepsFile({ plan: readPlan(planName), from, to }, script, null);
+  return plainStepsFile({ plan: readPlan(planName), from, to }, script);
 }
 
 export function simulateUpgrade(

@@ -198,7 +198,7 @@ export class UpgradeTracker {
    * @param onPassed is called for each completed step
    */
   #decide(position: UpgradePosition, now: Snapshot, onPassed?: (passed: StepCompletion) => void): OperatorAction {
-    const { preparation = [] } = position.outline.runbook;
+    const { preparation } = position.outline.runbook;
     if (!position.isPrepared && preparation.length > 0) return { kind: 'prepare' };
     const situation = this.#situation(position, now);
     for (;;) {

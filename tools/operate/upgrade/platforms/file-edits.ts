@@ -79,7 +79,3 @@ export function withSharedRelease<P extends Platform>(platform: P, others: reado
           ],
   };
 }
-
-export function escapeRegExp(text: string): string {
-  return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`);
-}

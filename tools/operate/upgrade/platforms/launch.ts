@@ -1,11 +1,11 @@
 import path from 'node:path';
+import escapeRegExp from 'escape-string-regexp';
 import type { DeployedServer } from '../site/server.ts';
 import type { SourceText, StartCommand } from '../../../model/deployment/platforms/workload.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { parseScriptCommands, isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
 import { environmentFiles, unitsIn } from './source-texts.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
-import { escapeRegExp } from './file-edits.ts';
 import { programInCommand } from '../../../model/deployment/platforms/program.ts';
 
 export interface HostLaunch {

@@ -1,4 +1,5 @@
 import { gte, lt } from 'semver';
+import escapeRegExp from 'escape-string-regexp';
 import { t } from '../../../base/text/language.ts';
 import type { AcceptableRisk } from '../guarantees/acceptance.ts';
 import {
@@ -16,7 +17,7 @@ import { maskSecrets } from '../../../base/secrets.ts';
 import { isApacheImage, isApacheImageOrMirror, releaseOfImage } from '../../../model/deployment/platforms/image.ts';
 import { workloadImage, newImageOf } from './images.ts';
 import { describeNewBuild } from './build-text.ts';
-import { editPartsFor, escapeRegExp } from './file-edits.ts';
+import { editPartsFor } from './file-edits.ts';
 import { dataPathsOf } from '../../../model/deployment/data-paths.ts';
 
 export interface ContainerReleaseSwitch {

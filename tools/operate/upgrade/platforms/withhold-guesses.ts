@@ -1,3 +1,4 @@
+import escapeRegExp from 'escape-string-regexp';
 import { t } from '../../../base/text/language.ts';
 import {
   type CommandPart,
@@ -6,7 +7,6 @@ import {
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { commandLine, folderText } from '../runbook/instruction-text.ts';
-import { escapeRegExp } from './file-edits.ts';
 import { type CommandWithPlaceholders, platformOfMember, type UnknownCommandInput } from './platform.ts';
 
 export type GuessedCommandFilter = (parts: readonly InstructionPart[]) => InstructionPart[];

@@ -63,7 +63,7 @@ const rollbackTask = z.strictObject({
 });
 
 const content = z.strictObject({
-  version: z.literal([1, 2]),
+  version: z.literal(2),
   title: z.string(),
   /** The language of the texts. Absent for English. */
   language: z.enum(languages).optional(),
@@ -115,15 +115,12 @@ const content = z.strictObject({
       back: z
         .strictObject({
           hand: instructions,
-          /**
-           * The preconditions of the rollback, which do not apply if the step itself has failed. Absent in older files.
-           */
-          before: z.array(conditionSchema).optional(),
+          /** The preconditions of the rollback, which do not apply if the step itself has failed. */
+          before: z.array(conditionSchema),
           after: z.array(conditionSchema),
-          /** `verb`, `condition` and `tasks` are absent in older files. */
-          verb: z.string().optional(),
-          condition: conditionSchema.nullable().optional(),
-          tasks: z.array(rollbackTask).optional(),
+          verb: z.string(),
+          condition: conditionSchema.nullable(),
+          tasks: z.array(rollbackTask),
         })
         .nullable(),
       /** How a rollback can lose data once this step has begun. Several steps can have the same warning. */
@@ -140,25 +137,27 @@ const content = z.strictObject({
   ),
   /**
    * The work before the first step (`preparation`), before the first rollback (`beforeRollback`), and once no rollback
-   * is needed any more (`cleanup`). Absent in version 1.
+   * is needed any more (`cleanup`).
    */
-  preparation: instructions.optional(),
-  beforeRollback: instructions.optional(),
-  cleanup: instructions.optional(),
-  /** The guarantees that the plan changes, with their new values. Absent in version 1. */
-  changes: z.array(z.strictObject({ server: z.string(), guarantee: guaranteeSchema, after: z.string() })).optional(),
+  preparation: instructions,
+  beforeRollback: instructions,
+  cleanup: instructions,
+  /** The guarantees that the plan changes, with their new values. */
+  changes: z.array(z.strictObject({ server: z.string(), guarantee: guaranteeSchema, after: z.string() })),
   /**
    * Warnings to read before beginning: the dangers, the risks that the upgrade adds, and the risks that were accepted
    * with `--accept`.
    */
-  warnings: z.array(z.string()).optional(),
+  warnings: z.array(z.string()),
   /** What the operator has to decide, and the errors to fix in the files, before the first step. */
-  decisions: z.array(z.string()).optional(),
-  fixFirst: z.array(z.string()).optional(),
+  decisions: z.array(z.string()),
+  fixFirst: z.array(z.string()),
   /** The `backWarnings` of the steps, with their commands. */
-  rollbackWarnings: z.array(z.strictObject({ steps: z.array(z.number().int()), hand: instructions })).optional(),
+  rollbackWarnings: z.array(z.strictObject({ steps: z.array(z.number().int()), hand: instructions })),
   /** The titles of the verification tasks after the last step. */
-  verification: z.array(z.string()).optional(),
+  verification: z.array(z.string()),
+  /** The groups that enter controller mode without a check for the leftovers of an earlier attempt. */
+  uncheckedGroups: z.array(z.string()).optional(),
 });
 
 /** The schema of `steps.json`, the machine-readable runbook. */
@@ -199,9 +198,9 @@ export function buildStepsFile(
   { plan, from, to }: Upgrade,
   script: readonly ScriptStep[],
   result: RehearsalResult | null,
-  around?: Assessed,
+  around: Assessed,
 ): StepsFile {
-  const warnings = (around?.backWarnings ?? []).flatMap(({ instruction, steps }) => {
+  const warnings = around.backWarnings.flatMap(({ instruction, steps }) => {
     const text = instructionText(instruction);
     return steps.map((number) => ({ number, text }));
   });
@@ -214,7 +213,7 @@ export function buildStepsFile(
     ...(currentLanguage() !== 'en' && { language: currentLanguage() }),
     from: from.rocketmq,
     to: to.rocketmq,
-    ...(around?.conclusion?.hasWindow === false && {
+    ...(around.conclusion?.hasWindow === false && {
       refusal: [around.conclusion.text, ...around.conclusion.changes].join(' '),
     }),
     servers: members.map((member) => ({
@@ -229,7 +228,7 @@ export function buildStepsFile(
     steps: script.map((step) => {
       const { number, action, effects, groups, before, after, rollback, noReturn } = step;
       const executed = result?.run.steps.find((step) => step.step.number === number && step.outcome === 'held');
-      const outages = (around?.outages ?? []).flatMap(({ group, stops, resumes, seconds: [least, most] }) =>
+      const outages = (around.outages ?? []).flatMap(({ group, stops, resumes, seconds: [least, most] }) =>
         stops === number && resumes !== null ? [{ group, resumes, seconds: [least, most] as [number, number] }] : [],
       );
       return {
@@ -254,26 +253,24 @@ export function buildStepsFile(
         ...(warningsOf.has(number) && { backWarnings: warningsOf.get(number)!.map(({ text }) => text) }),
       };
     }),
-    ...(around !== undefined && {
-      preparation: around.preparation.flatMap(({ hand }) => hand.map(stored)),
-      beforeRollback: around.beforeRollback.map(stored),
-      cleanup: around.cleanup.map(stored),
-      warnings: [...around.mistakes, ...around.dangers, ...around.risks, ...acceptedTexts(around.settlement)].map(
-        displayText,
-      ),
-      decisions: around.decisions.map(displayText),
-      fixFirst: (around.fixFirst ?? []).map(displayText),
-      rollbackWarnings: around.backWarnings.map(({ instruction, steps }) => ({
-        steps: [...steps],
-        hand: [stored(instruction)],
-      })),
-      verification: around.verification.map(({ title }) => title),
-      changes: around.changes.map((change) => ({
-        server: nameOf(change.member),
-        guarantee: change.guarantee,
-        after: change.after,
-      })),
-    }),
+    preparation: around.preparation.flatMap(({ hand }) => hand.map(stored)),
+    beforeRollback: around.beforeRollback.map(stored),
+    cleanup: around.cleanup.map(stored),
+    warnings: [...around.mistakes, ...around.dangers, ...around.risks, ...acceptedTexts(around.settlement)].map(
+      displayText,
+    ),
+    decisions: around.decisions.map(displayText),
+    fixFirst: (around.fixFirst ?? []).map(displayText),
+    rollbackWarnings: around.backWarnings.map(({ instruction, steps }) => ({
+      steps: [...steps],
+      hand: [stored(instruction)],
+    })),
+    verification: around.verification.map(({ title }) => title),
+    changes: around.changes.map((change) => ({
+      server: nameOf(change.member),
+      guarantee: change.guarantee,
+      after: change.after,
+    })),
   };
 }
 

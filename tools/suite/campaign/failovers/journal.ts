@@ -5,6 +5,7 @@ import type { Build } from '../../../model/known-issues/builds.ts';
 import type { FailoverRecord } from '../../../model/known-issues/failovers.ts';
 import { readJsonLines } from '../../report/evidence.ts';
 import type { RunOrigin } from '../../report/origin.ts';
+import { migrateMeasuredCluster } from '../migration/journal.ts';
 import type { FailoverMeasurement } from './measurements.ts';
 
 export interface MeasuredCluster {
@@ -16,7 +17,7 @@ export interface MeasuredCluster {
 const fileIn = (folder: string) => path.join(folder, 'failovers.ndjson');
 
 export function readMeasuredClusters(folder: string): MeasuredCluster[] {
-  return readJsonLines<MeasuredCluster>(fileIn(folder));
+  return readJsonLines<MeasuredCluster>(fileIn(folder)).map(migrateMeasuredCluster);
 }
 
 export function addMeasuredCluster(folder: string, cluster: MeasuredCluster): void {

@@ -2,6 +2,7 @@
 import type { FaultName } from '../../../lab/faults/faults.ts';
 import type { Action } from '../action.ts';
 import type { CauseKey, FailureCause } from '../cause.ts';
+import type { FailoverMeasurement } from '../failovers/measurements.ts';
 import { inCurrentWording } from './causes.ts';
 
 /** `step` is an action's text. The first version stored only `step` and `at`. */
@@ -31,6 +32,16 @@ export function migrateFinding<Finding extends StoredFinding>(
 ): Finding & { readonly check: string | null } {
   const cause = finding.key ? finding.cause : inCurrentWording(finding.cause);
   return { ...finding, cause, check: finding.check === undefined ? oldFindingCheck(finding.cause) : finding.check };
+}
+
+/** The checks once permitted a loss only just before a power loss, and did not count it. */
+export function migrateMeasuredCluster<Cluster extends { readonly events: readonly FailoverMeasurement[] }>(
+  cluster: Cluster,
+): Cluster {
+  const events = cluster.events.map((event) =>
+    Object.assign({ allowed: event.failure === 'master loses power' ? 'unknown' : 0 }, event),
+  );
+  return { ...cluster, events };
 }
 
 /**

@@ -11,22 +11,11 @@ import { SetupError } from '../../../base/errors.ts';
 import { displayPath } from '../../../base/paths/user-folder.ts';
 import { secretFileOptions } from '../../../lab/access/home-files.ts';
 import { readJsonLines } from '../../report/evidence.ts';
-import { migrateResult } from '../../report/migration/results.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import type { ConformanceRequest } from '../request.ts';
+import type { JournalRunPart, ResumedScenario } from './journal-part.ts';
+import { migrateJournalResult, migratePart } from './migration/journal.ts';
 
 const journalFile = 'journal.ndjson';
-
-export interface JournalRunPart {
-  readonly request: ConformanceRequest;
-  /** Changes when a target is rebuilt or edited. */
-  readonly targetHash: string;
-  readonly startedMs: number;
-  /** The identity of each scenario that the run, or its shard, must finish. Absent in old journals. */
-  readonly selected?: readonly string[];
-  /** The hash of each scenario, by `scenarioLocationKey`. Absent in old journals. */
-  readonly hashes?: Readonly<Record<string, string>>;
-}
 
 export interface JournalResult {
   readonly result: ScenarioResult;
@@ -49,8 +38,11 @@ export function appendToJournal(runFolder: string, entry: Entry): void {
   appendFileSync(path.join(runFolder, journalFile), `${JSON.stringify(entry)}\n`, secretFileOptions);
 }
 
-/** Throws `SetupError` if the folder has no readable journal. */
-export function readJournal(runFolder: string): Journal {
+/**
+ * Throws `SetupError` if the folder has no readable journal.
+ * @param scenarios the run's scenarios as they are now, if the results are to be matched with them
+ */
+export function readJournal(runFolder: string, scenarios: readonly ResumedScenario[] = []): Journal {
   const file = path.join(runFolder, journalFile);
   const refusal = (why: string) =>
     new SetupError(`${displayPath(runFolder)} cannot be resumed: ${why}. Start a new run.`);
@@ -63,13 +55,15 @@ export function readJournal(runFolder: string): Journal {
     if ('part' in entry) spans.push({ fromMs: entry.part.startedMs, untilMs: entry.part.startedMs });
     else spans.at(-1)!.untilMs = Math.max(spans.at(-1)!.untilMs, entry.result.startedMs + entry.result.durationMs);
   }
+  const last = migratePart(entries.findLast((entry) => 'part' in entry)!.part, runFolder, scenarios);
+  if (last === null) throw refusal('it does not record which scenarios it selected');
   return {
     first: first.part,
-    last: entries.findLast((entry) => 'part' in entry)!.part,
+    last,
     parts: spans.length,
     results: entries
       .filter((entry) => 'result' in entry)
-      .map(({ result, isRerun }) => ({ result: migrateResult(result), isRerun })),
+      .map(({ result, isRerun }) => ({ result: migrateJournalResult(result, scenarios), isRerun })),
     durationMs: Math.round(spans.reduce((sum, { fromMs, untilMs }) => sum + untilMs - fromMs, 0)),
   };
 }

@@ -24,7 +24,9 @@ const definedAt = (line: number, ...texts: string[]) => ({
   hash: 'same',
   steps: texts.map((text) => ({ id: text, text, astNodeIds: [] })),
 });
-const part = (startedMs: number) => ({ part: { request: {} as ConformanceRequest, targetHash: 'same', startedMs } });
+const part = (startedMs: number) => ({
+  part: { request: {} as ConformanceRequest, targetHash: 'same', startedMs, selected: [], hashes: {} },
+});
 
 async function interruptedRun(folder: string, ...results: readonly ScenarioResult[]) {
   const held = await lockResultFolder(path.join(folder, 'run'));
@@ -178,7 +180,7 @@ test('a resumed run finds its scenarios after their lines have moved, and refuse
   const rows = scenariosWithId('set-shrink-sender');
   const stale = cucumberPathsOf(rows.map((row) => Object.assign({}, row, { line: row.line + 2 })));
   const selected = rows.map(({ id }) => id!);
-  appendToJournal(folder.path, part(0));
+  appendToJournal(folder.path, { part: { ...part(0).part, selected: undefined as never } });
   await assert.rejects(findResumedScenarios(folder.path, stale, null), /does not record which scenarios/);
   appendToJournal(folder.path, { part: { ...part(0).part, selected } });
   assert.deepEqual((await findResumedScenarios(folder.path, stale, null)).features, cucumberPathsOf(rows));

@@ -15,9 +15,9 @@ import { hadMissingMessages } from '../../report/loss.ts';
 import { rerunMessagesFile, cucumberMessagesFile, readScenarioResults } from '../../report/messages.ts';
 import { scenarioIdentity, type NamedScenario } from '../../report/scenarios/scenario-names.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import type { DescribedScenario } from '../selection/describe.ts';
 import { type ConformanceRequest, targetListsOf } from '../request.ts';
-import { appendToJournal, type JournalResult, readJournal, type JournalRunPart, trimJournal } from './journal.ts';
+import type { JournalRunPart, ResumedScenario } from './journal-part.ts';
+import { appendToJournal, type JournalResult, readJournal, trimJournal } from './journal.ts';
 
 /** The results and times that a resumed run takes over from its earlier parts. */
 export interface ResumedRunState {
@@ -27,8 +27,6 @@ export interface ResumedRunState {
   readonly startedMs: number;
   readonly durationMs: number;
 }
-
-type Scenario = Pick<DescribedScenario, 'id' | 'uri' | 'line' | 'name' | 'steps' | 'hash'>;
 
 export function resumeCommand(run: string): string {
   return switchlabCommand('conformance', ['--resume', run, ...outputArguments()].map(shellQuoted).join(' '));
@@ -51,9 +49,9 @@ export function hashOfTargets(request: ConformanceRequest, { all }: Targets): st
 export function reopenRun(
   held: LockedResultFolder,
   targetHash: string,
-  scenarios: readonly Scenario[],
+  scenarios: readonly ResumedScenario[],
 ): ResumedRunState {
-  const { first, last, parts, results: recorded, durationMs } = readJournal(held.path);
+  const { first, last, parts, results: recorded, durationMs } = readJournal(held.path, scenarios);
   if (first.targetHash !== targetHash)
     throw new SetupError('The target has changed since this run began, so its results do not apply. Start a new run.');
   // Keep every entry: `empty` is called only to mark the folder as in use again.
@@ -69,7 +67,7 @@ export function reopenRun(
   const all = latest.filter(({ result }) => !needsNewMeasurement(result));
   const byIdentity = Map.groupBy(scenarios, scenarioIdentity);
   const scenarioOf = (result: ScenarioResult) => {
-    const same = byIdentity.get(scenarioIdentity(result))?.filter((earlier) => isResultOf(result, earlier)) ?? [];
+    const same = byIdentity.get(scenarioIdentity(result))?.filter(({ hash }) => hash === result.hash) ?? [];
     // If several scenarios match, as the rows of an outline without an id can, choose by line number.
     return same.length === 1
       ? same[0]
@@ -139,7 +137,7 @@ function unfinishedFailures(
   const known = new Set(recorded.map(keyOf));
   const inFile = (file: string, isRerun: boolean) =>
     readScenarioResults(path.join(runFolder, file)).map((result) => ({
-      result: Object.assign(result, { hash: hashes?.[scenarioLocationKey(result)] }),
+      result: Object.assign(result, { hash: hashes[scenarioLocationKey(result)] }),
       isRerun,
     }));
   return [...inFile(cucumberMessagesFile, false), ...inFile(rerunMessagesFile, true)].filter(
@@ -149,15 +147,4 @@ function unfinishedFailures(
 
 function keyOf({ result, isRerun }: JournalResult): string {
   return [scenarioIdentity(result), result.hash, result.id === undefined ? result.line : '', isRerun].join(' ');
-}
-
-/**
- * Whether a result belongs to the scenario as it is now. Old results have no hash, so their step texts are compared; an
- * unfinished result has only the first steps.
- */
-function isResultOf({ hash, steps, durationMs }: ScenarioResult, scenario: Scenario): boolean {
-  if (hash !== undefined) return hash === scenario.hash;
-  const texts = steps.filter(({ kind }) => kind !== 'Hook').map(({ text }) => text);
-  const isComplete = texts.length === scenario.steps.length || durationMs === 0;
-  return isComplete && texts.every((text, i) => text === scenario.steps[i]?.text);
 }

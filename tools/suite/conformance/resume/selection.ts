@@ -1,9 +1,7 @@
-import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { displayPath } from '../../../base/paths/user-folder.ts';
 import { listText } from '../../../base/text/list.ts';
 import { countWithNoun } from '../../../base/text/units.ts';
-import { cucumberMessagesFile, readScenarioResults } from '../../report/messages.ts';
 import { cucumberPathsOf } from '../../report/scenarios/scenario-ids.ts';
 import {
   scenarioIdentity,
@@ -16,11 +14,8 @@ import { readJournal } from './journal.ts';
 interface EarlierSelection {
   /** The paths that select the run's scenarios in the current feature files. */
   readonly features: readonly string[];
-  /**
-   * Tests whether a scenario was part of the run, or of its shard, when it began. Null if the journal is too old to
-   * record that.
-   */
-  readonly had: ((scenario: NamedScenario) => boolean) | null;
+  /** Tests whether a scenario was part of the run, or of its shard, when it began. */
+  readonly had: (scenario: NamedScenario) => boolean;
 }
 
 /**
@@ -32,14 +27,9 @@ export async function findResumedScenarios(
   features: readonly string[],
   tags: string | null,
 ): Promise<EarlierSelection> {
-  const identities = readJournal(runFolder).last.selected ?? plannedByCucumber(runFolder);
+  const identities = readJournal(runFolder).last.selected;
   const refusal = (why: string) =>
     new SetupError(`${displayPath(runFolder)} cannot be resumed: ${why}. Start a new run.`);
-  if (identities === null) {
-    if (features.some((feature) => lineSuffixPattern.test(feature)))
-      throw refusal('it does not record which scenarios it selected');
-    return { features, had: null };
-  }
   const now = await selectScenarios(
     [...new Set(features.map((feature) => feature.replace(lineSuffixPattern, '')))],
     tags,
@@ -59,15 +49,4 @@ export async function findResumedScenarios(
       : [feature],
   );
   return { features: [...new Set(moved)], had };
-}
-
-/**
- * Returns the identities of the scenarios that the run's first part was going to run, which Cucumber's messages list.
- * Returns null if there are no messages.
- */
-function plannedByCucumber(runFolder: string): string[] | null {
-  const planned = [cucumberMessagesFile.replace('.', '-1.'), cucumberMessagesFile].map((name) =>
-    readScenarioResults(path.join(runFolder, name)),
-  );
-  return planned.find(({ length }) => length > 0)?.map(scenarioIdentity) ?? null;
 }

@@ -1,11 +1,8 @@
 // Derives each scenario's topology, traits and hash before it runs.
 import { globSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { z } from 'zod';
 import { SetupError } from '../../../base/errors.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
-import { readYaml } from '../../../base/input/yaml-file.ts';
-import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import type { PlacedStep } from './step-fit.ts';
 import { readTopology, type Topology } from '../../../lab/settings/topology.ts';
@@ -49,10 +46,8 @@ export function describeScenarios(
       ({ plan, clusterFiles }) => (plan && planOf(plan)) ?? (clusterFiles && filesOf(clusterFiles)),
     );
     const tags = scenario.tags.filter((tag) => decidingTag.test(tag));
-    const hash = hashOf([
-      JSON.stringify([steps, tags, hashedTopology(scenario, topology), named.filter(Boolean), profile]),
-    ]).slice(0, 12);
-    return { ...scenario, traits: scenarioTraits, topology, hash: formerHashes()[hash] ?? hash };
+    const hash = hashOf([JSON.stringify([steps, tags, topology, named.filter(Boolean), profile])]).slice(0, 12);
+    return { ...scenario, traits: scenarioTraits, topology, hash };
   });
 }
 
@@ -88,24 +83,6 @@ function hashedPlan(name: string): object {
     onlyWith,
   ];
   return [from, to, start, mayKeepRelease, stages.map((stage) => [stage.for, stage.steps.map(hashedStep)])];
-}
-
-let former: Readonly<Record<string, string>> | undefined;
-const formerHashes = () =>
-  (former ??= readYaml(path.join(projectRoot, 'matrix/former-hashes.yaml'), z.record(z.string(), z.string())));
-
-/**
- * Returns the topology to hash. For "a group under one controller", the NameServer is hashed as being of the old
- * release, as it was in the published results. No scenario with this group tests its NameServer, so those results stay
- * valid.
- */
-function hashedTopology({ steps }: DefinedScenario, topology: Topology | undefined): Topology | undefined {
-  if (topology === undefined || !steps.some(({ text }) => text.includes('a group under one controller')))
-    return topology;
-  return {
-    ...topology,
-    namesrvs: topology.namesrvs.map((namesrv) => Object.assign({}, namesrv, { release: 'old' as const })),
-  };
 }
 
 /**

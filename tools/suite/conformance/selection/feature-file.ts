@@ -1,8 +1,7 @@
 // Refuses the feature files that Cucumber would skip, garble, or reject with a message about another line.
-import { isUtf8 } from 'node:buffer';
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
-import { readInputFile } from '../../../base/input/input-file.ts';
+import { readInputFile, textOfInput } from '../../../base/input/input-file.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
@@ -22,10 +21,11 @@ const lookAlikes: readonly (readonly [line: RegExp, advice: string])[] = [
 export function assertFeatureFile(file: string): void {
   if (!/\.(feature|md)$/.test(file)) throw new SetupError(`${file}: rename the file so that it ends in .feature.`);
   const content = readInputFile(path.resolve(projectRoot, file), inputLimits.settingsBytes);
-  if (!Buffer.isBuffer(content)) throw new SetupError(`Cannot read ${file}: ${content.why}.`);
-  if (!isUtf8(content)) throw new SetupError(`${file} has another encoding, such as UTF-16 or GBK: save it as UTF-8.`);
-  const text = content.toString();
-  if (/\r(?!\n|$)/.test(text)) throw new SetupError(`${file} has CR line ends: save it with LF or CRLF.`);
+  const text = textOfInput(content);
+  if (typeof text !== 'string') throw new SetupError(`Cannot read ${file}: ${text.why}.`);
+  // Cucumber reads the file again, and ends lines only at LF.
+  if (Buffer.isBuffer(content) && /\r(?!\n|$)/.test(content.toString()))
+    throw new SetupError(`${file} has CR line ends: save it with LF or CRLF.`);
   for (const [index, line] of text.split('\n').entries()) {
     const advice = lookAlikes.find(([pattern]) => pattern.test(line))?.[1];
     if (advice !== undefined) throw new SetupError(`${file}:${index + 1}: ${advice}`);

@@ -28,8 +28,8 @@ test('a feature that Cucumber would skip or misread is rejected, also in a folde
   const cases = [
     ['x.FEATURE', text, /x\.FEATURE: rename the file/],
     ['x.feature', text.replaceAll('\n', '\r'), /x\.feature has CR line ends/],
-    ['x.feature', Buffer.from(`\ufeff${text}`, 'utf16le'), /x\.feature has another encoding.*save it as UTF-8/],
-    ['x.feature', Buffer.from(text.replace('y', '\xb2\xe2\xca\xd4'), 'latin1'), /GBK: save it as UTF-8/],
+    ['x.feature', Buffer.from(`\ufeff${text}`, 'utf16le'), /x\.feature: line 1 is in another encoding/],
+    ['x.feature', Buffer.from(text.replace('y', '\xb2\xe2\xca\xd4'), 'latin1'), /GBK: save the file as UTF-8/],
     ['x.feature', text.replace('Scenario: ', 'Scenario：'), /x\.feature:2: the keyword ends in a full-width colon/],
     ['x.feature', text.replace('When ', 'When\u00a0'), /x\.feature:3: the step has a no-break/],
     ['x.feature', text.replace('is ', 'is\u3000'), /x\.feature:3: the step has a no-break/],

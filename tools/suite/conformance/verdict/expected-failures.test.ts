@@ -30,10 +30,10 @@ const reportOf = (result: Partial<ScenarioResult>, knownFailing?: KnownFailingLi
   knownFailing,
 });
 
-test('comments, a byte order mark, CRLF and UTF-16 do not change the list', async () => {
+test('comments, a byte order mark and CRLF do not change the list', async () => {
   const text = `\uFEFF${lone}  # open\r\n\r\n  ${promoted}`;
-  for (const encoding of ['utf8', 'utf16le'] as const)
-    assert.deepEqual((await read(Buffer.from(text, encoding))).lines, { [lone]: 1, [promoted]: 3 });
+  assert.deepEqual((await read(text)).lines, { [lone]: 1, [promoted]: 3 });
+  await assert.rejects(read(Buffer.from(text, 'utf16le')), /UTF-16/);
 });
 
 test('a wrong or repeated line is rejected with its number, and is not quoted', async () => {

@@ -3,6 +3,7 @@
 import path from 'node:path';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { migrateResult } from '../../report/migration/results.ts';
 import type { MessageOrigin, ViolatedInvariant } from '../../../base/failure.ts';
 import { matchingLineTimes } from '../../../lab/judge/credit/log-times.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
@@ -220,7 +221,7 @@ test('a loss in an ending fails the scenario, and not the statement that its ste
 
 test('an old result that passed although its audit lost messages is a known issue, and worse than a pass', () => {
   const value = 'timer-messages-dropped-after-three-tries';
-  const old = { ...scenarioWith('x'), observations: [{ what: auditNotes.knownLoss, value, text: '', atMs: 0 }] };
+  const old = migrateResult({ ...scenarioWith('x'), observations: [{ what: 'known loss', value, text: '', atMs: 0 }] });
   assert.match(
     runSummary({ scenarios: [lone.assessed(old)] }),
     /^The scenario fails with a known issue\. 1 scenario lost/,

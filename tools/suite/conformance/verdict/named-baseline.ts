@@ -74,7 +74,6 @@ function whyBuildIsGone(report: RunReport, tested: Target): string | null {
   const digest = distributionDigest(build);
   if (digest === undefined || digest === report.buildDigest) return null;
   if (report.buildDigest !== undefined) return `${build.name} has changed since that run`;
-  // Reports of earlier versions have no digest.
   return build.name === tested.name ? `${build.name} now holds the build under test` : null;
 }
 

@@ -1,15 +1,16 @@
 // Gives the results that earlier versions stored in reports and journals the fields that they have today.
 import path from 'node:path';
 import { z } from 'zod';
-import type { FailureDetails } from '../../../base/failure.ts';
+import type { FailureDetails, SingleFailure } from '../../../base/failure.ts';
 import { textSchema } from '../../../base/input/settings-file.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
+import { auditNotes } from '../../../lab/audit/notes.ts';
 import { withNotedIssues } from '../known-issues.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import { withStableKeys } from '../scenarios/scenario-names.ts';
 import { withFullStop } from '../text/plain-failure.ts';
-import type { RunReport, ScenarioResult } from '../types.ts';
+import type { RunReport, ScenarioResult, StepResult } from '../types.ts';
 import { parseOldDeviation, parseOldFailure, parseOldViolation } from './sentences.ts';
 
 export function migrateReport(report: RunReport): RunReport {
@@ -22,10 +23,15 @@ export function migrateReport(report: RunReport): RunReport {
 }
 
 export function migrateResult(result: ScenarioResult): ScenarioResult {
-  const { failure, steps, runs, broken, deviation } = result;
+  const { hash, failure, steps, runs, broken, deviation, observations } = result;
+  const losses = observations.filter(({ what }) => what === knownLossNote);
   return {
     ...withDetails(result, failure),
-    steps: steps.map((step) => withDetails(step, step.message)),
+    ...(hash !== undefined && { hash: presentHash(hash) }),
+    steps: [...steps.map((step) => withDetails(step, step.message)), ...losses.map(failedAuditOf)],
+    observations: observations.map((note) =>
+      losses.includes(note) ? Object.assign({}, note, { what: auditNotes.knownIssue }) : note,
+    ),
     ...(runs && { runs: runs.map((run) => withDetails(run, run.failure)) }),
     broken: broken.map(withParts),
     deviation: deviation === null ? null : presentDeviation(deviation),
@@ -39,8 +45,45 @@ function withParts(stored: ScenarioResult['broken'][number]): ScenarioResult['br
 }
 
 function withDetails<T extends { readonly failureDetails?: FailureDetails }>(stored: T, sentence: string | null): T {
-  if (stored.failureDetails !== undefined || sentence === null) return stored;
-  return { ...stored, failureDetails: parseOldFailure(sentence) };
+  if (stored.failureDetails !== undefined) return { ...stored, failureDetails: presentDetails(stored.failureDetails) };
+  return sentence === null ? stored : { ...stored, failureDetails: parseOldFailure(sentence) };
+}
+
+function presentDetails(stored: FailureDetails): FailureDetails {
+  const { consequence } = stored;
+  return { ...presentFailure(stored), ...(consequence && { consequence: presentFailure(consequence) }) };
+}
+
+/** A flag once marked a failed safety assertion. A violation of an unlisted check means the same. */
+function presentFailure({ safety, ...failure }: SingleFailure & { readonly safety?: true }): SingleFailure {
+  if (!safety || failure.violations !== undefined) return failure;
+  return { ...failure, violations: [{ check: 'safety-assertion', id: failure.id, fields: failure.fields }] };
+}
+
+/** The audit once noted a known loss of timer or delayed messages under this name, and passed. */
+const knownLossNote = 'known loss';
+
+function failedAuditOf({ value, text, atMs }: ScenarioResult['observations'][number]): StepResult {
+  return {
+    kind: 'Hook',
+    keyword: '',
+    text: '',
+    status: 'FAILED',
+    endedMs: atMs,
+    durationMs: 0,
+    message: text,
+    failureDetails: { kind: 'violation', message: text, violations: [{ check: 'waiting', id: 'undelivered' }] },
+    verdict: 'fail',
+    credit: { issues: [String(value)], isComplete: true },
+  };
+}
+
+const hashesSchema = z.record(z.string(), z.string());
+let hashes: z.output<typeof hashesSchema> | undefined;
+
+export function presentHash(stored: string): string {
+  hashes ??= readYaml(path.join(projectRoot, 'matrix/former-hashes.yaml'), hashesSchema);
+  return hashes[stored] ?? stored;
 }
 
 function presentDeviation(deviation: string): string {

@@ -58,11 +58,11 @@ test('the JUnit report drops characters that XML cannot represent', () => {
   assert.match(renderJUnit(report), />half a letter <\/failure>/);
 });
 
-test('a report is read from any path and in UTF-16, and a folder without one gets a clear error', async () => {
+test('a report is read from any path and with a byte order mark, and a folder without one gets a clear error', async () => {
   await using folder = await temporaryFolder();
   assert.deepEqual(readOtherReports(path.join(folder.path, 'no results yet'), report), []);
   const file = path.join(folder.path, 'saved.json');
-  writeFileSync(file, Buffer.from(`\ufeff${JSON.stringify(report)}`, 'utf16le'));
+  writeFileSync(file, Buffer.from(`\ufeff${JSON.stringify(report)}`));
   assert.deepEqual(readReport(file).report, migrateReport(report));
   mkdirSync(path.join(folder.path, 'matrix'));
   assert.throws(() => readReport(path.join(folder.path, 'matrix')), /matrix has no report\.json\. For a matrix/);

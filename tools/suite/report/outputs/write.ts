@@ -1,7 +1,7 @@
-import { appendFileSync, existsSync, globSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, globSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
-import { decodeText } from '../../../base/input/decoded.ts';
+import { readInputText } from '../../../base/input/input-file.ts';
 import { observeCell, readCompatibilityTable } from '../compatibility.ts';
 import { renderAnnotations, renderStepSummary } from './github.ts';
 import { renderHtml } from '../html/page.ts';
@@ -51,7 +51,9 @@ export function readReport(place: string): { readonly report: RunReport; readonl
   const file = place.endsWith('.json') ? place : path.join(place, 'report.json');
   if (!existsSync(file))
     throw new SetupError(`${place} has no report.json. For a matrix, specify one of its subfolders.`);
-  const report = parseReport(file);
+  const text = readInputText(file, Infinity);
+  if (typeof text !== 'string') throw new SetupError(`Cannot read ${file}: ${text.why}.`);
+  const report = parseReport(text);
   if (report?.schema !== reportSchemaVersion) {
     const found =
       report === null
@@ -62,12 +64,12 @@ export function readReport(place: string): { readonly report: RunReport; readonl
   return { report: migrateReport(report), folder: path.dirname(file) };
 }
 
-function parseReport(file: string): RunReport | null {
+function parseReport(text: string): RunReport | null {
   try {
-    const report = JSON.parse(decodeText(readFileSync(file))) as Partial<RunReport> | null;
+    const report = JSON.parse(text) as Partial<RunReport> | null;
     return Array.isArray(report?.scenarios) ? (report as RunReport) : null;
   } catch {
-    return null; // unreadable, or not JSON
+    return null;
   }
 }
 
@@ -79,7 +81,8 @@ export function readOtherReports(folder: string, report: RunReport): RunReport[]
   const best = new Map<string, { readonly other: RunReport; readonly cells: number }>();
   for (const file of globSync('*/report.json', { cwd: folder })) {
     if (path.dirname(file) === report.run) continue;
-    const other = parseReport(path.join(folder, file));
+    const text = readInputText(path.join(folder, file), Infinity);
+    const other = typeof text === 'string' ? parseReport(text) : null;
     if (
       other?.schema !== reportSchemaVersion ||
       other.shard !== null ||

@@ -39,7 +39,7 @@ const isInvariant = (name: string) => name in checkClasses;
 
 /**
  * For each of these checks of the judge, the ids of the steps that assert it. A statement that names the check also
- * needs one of these steps, because older results do not list which checks had evidence.
+ * needs one of these steps, because published results do not list which checks had evidence.
  */
 export const stepsByJudgeCheck: Readonly<Record<string, StatementCheck>> = {
   'no-acknowledged-loss': ['nothing-lost', 'upgrade-loses-nothing', 'client-loses-nothing', 'direct-delivered'],

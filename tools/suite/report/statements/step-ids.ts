@@ -2,6 +2,7 @@
 // refer to that step.
 import path from 'node:path';
 import { z } from 'zod';
+import escapeRegExp from 'escape-string-regexp';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
@@ -35,7 +36,7 @@ function namedSteps(): readonly NamedStep[] {
 }
 
 function sourceOf(text: string): string {
-  return text.replaceAll(/[.+?^${}()|[\]\\]/g, String.raw`\$&`).replaceAll('*', '.+');
+  return text.split('*').map(escapeRegExp).join('.+');
 }
 
 export const stepIds = (): string[] => namedSteps().map(({ id }) => id);

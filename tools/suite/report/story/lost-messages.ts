@@ -45,7 +45,7 @@ const byAccount = new WeakMap<object, LostMessages>();
 
 export function lostMessagesOf(result: ScenarioResult, { folder, violations }: ScenarioEvidence): LostMessages {
   const { messages, failureDetails } = result;
-  // Older runs have no message counts, so take the keys from the rows of their violations.
+  // Without a history, only the rows of the violations name the messages.
   if (messages === undefined) {
     const rows = violations.filter(isLoss).flatMap((violation) => violation.rows);
     return new Map(rows.flatMap((row) => ('key' in row ? [[String(row.key), 'lost'] as const] : [])));

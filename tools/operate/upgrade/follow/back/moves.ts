@@ -1,10 +1,9 @@
 import { t } from '../../../../base/text/language.ts';
-import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import type { Instruction } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { inTaskOrder } from '../../../../lab/upgrade/script/rollback-task.ts';
 import { groupConsecutive } from '../../../../base/runs.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { isFileEditStep, type StoredStep, storedEffects } from '../observe/expected-state.ts';
+import { isFileEditStep, type StoredStep } from '../observe/expected-state.ts';
 import { mergedInstructions } from '../instruction.ts';
 import type { RollbackProgress } from '../progress.ts';
 
@@ -23,24 +22,11 @@ export interface RollbackMove extends Pick<StoredStep, 'verb' | 'condition' | 'b
   readonly isCertain: boolean;
 }
 
-/**
- * Derives the verb that undoes a step, for older runbooks that do not name it. Only verbs whose effect is visible in a
- * snapshot are reversed; any other is returned unchanged.
- */
-function oppositeOf(step: StoredStep): string {
-  const { process, writes, appends } = storedEffects(step);
-  if (process !== undefined) return process === 'starts' ? 'stop' : 'start';
-  if (writes !== undefined) return writes === 'allows' ? 'forbid writes' : 'allow writes';
-  if (appends !== undefined) return appends === 'freezes' ? 'unfreeze' : 'freeze';
-  return step.verb;
-}
-
 export function buildRollbackMoves({ steps }: StepsFile, entries: RollbackProgress['entries']): RollbackMove[] {
   const moves = entries.flatMap(({ number, servers, isCertain }): RollbackMove[] => {
     const step = steps[number - 1]!;
     if (step.back === null) return [];
-    const { verb = oppositeOf(step), before = [], after, tasks = [], hand } = step.back;
-    const condition: Condition | null = step.back.condition ?? (step.condition === 'aligned' ? 'caught up' : null);
+    const { verb, condition, before, after, tasks, hand } = step.back;
     const undoing = { steps: [step], task: null, verb, condition, before, after, servers, isCertain } as const;
     return inTaskOrder(tasks, null).flatMap((task): RollbackMove[] => {
       if (task !== null) return [{ ...task, steps: [step], task, isCertain: true }];

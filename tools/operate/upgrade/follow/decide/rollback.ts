@@ -5,7 +5,7 @@ import { type Condition, conditionMeanings } from '../../../../lab/upgrade/condi
 import type { StepsFile } from '../../runbook/steps-file.ts';
 import { isRestartUndetectable } from '../observe/evidence.ts';
 import { beforeStartNotice } from '../text/exit-notices.ts';
-import { changesServerState, isSuccessfulStartStep, type StoredStep, isLaunchStep } from '../observe/expected-state.ts';
+import { isSuccessfulStartStep, type StoredStep, isLaunchStep } from '../observe/expected-state.ts';
 import { instructionBlock } from '../instruction.ts';
 import { RunbookOutline, type ServerWithRestarts } from '../outline.ts';
 import { UpgradePosition } from '../observe/position.ts';
@@ -13,7 +13,6 @@ import type { RollbackProgress, UpgradeProgress } from '../progress.ts';
 import { isManualStep } from './step-conditions.ts';
 import { whenToSkipTaskText } from '../../runbook/task-triggers.ts';
 import { type RollbackMove, moveInstructions, buildRollbackMoves, moveTitle } from '../back/moves.ts';
-import { lacksRollbackTasks } from '../observe/stale-records.ts';
 
 type Progress = Pick<UpgradeProgress, 'done' | 'executed' | 'position' | 'rollback'>;
 type Entries = RollbackProgress['entries'];
@@ -134,12 +133,11 @@ export function whyNoRollback(runbook: StepsFile, entries: Entries): string | nu
 export function rollbackIntroduction(runbook: StepsFile, entries: Entries): string[] {
   const steps = stepsIn(runbook, entries);
   const end = steps.find(({ noReturn }) => noReturn !== null);
-  const { beforeRollback = [] } = runbook;
-  const outdated = t`WARNING: This runbook is from an older version of Switchlab. Its rollback is unsafe after a failover, and leaves files with which another upgrade can erase a commit log. Run rehearse --dry-run on your files from before the upgrade, and roll back with the new runbook.`;
+  const { beforeRollback, rollbackWarnings } = runbook;
+  const warnings = rollbackWarnings.filter((warning) => steps.some(({ number }) => warning.steps.includes(number)));
   return [
     ...(end === undefined ? [] : [t`If you have run step ${end.number}, rollback is not possible: ${end.noReturn}`]),
-    ...warnings(runbook, steps),
-    ...(steps.some(lacksRollbackTasks) ? [outdated] : []),
+    ...warnings.map(({ hand }) => t`WARNING:${instructionBlock(hand)}`),
     ...(beforeRollback.length === 0 ? [] : [t`Before the rollback:${instructionBlock(beforeRollback)}`]),
   ];
 }
@@ -158,20 +156,4 @@ function moveText(move: RollbackMove): string {
   const exit = isLaunchStep(move) ? `\n  ${beforeStartNotice(servers)}` : '';
   const hand = instructionBlock(moveInstructions(move, servers));
   return `${moveTitle(move)}:${skip}${line(first, before)}${exit}${hand}${line(t`Continue when`, after)}`;
-}
-
-function warnings({ rollbackWarnings, steps: all }: StepsFile, steps: readonly StoredStep[]): string[] {
-  if (rollbackWarnings !== undefined)
-    return rollbackWarnings
-      .filter((warning) => steps.some(({ number }) => warning.steps.includes(number)))
-      .map(({ hand }) => t`WARNING:${instructionBlock(hand)}`);
-  // Older versions wrote the warnings as sentences, or only into the pages of the runbook.
-  if (all.every(({ backWarnings }) => backWarnings === undefined))
-    return steps.some(changesServerState)
-      ? [t`WARNING: A rollback can lose messages. First read "To go back" in runbook.html.`]
-      : [];
-  return Array.from(
-    new Set(steps.flatMap(({ backWarnings = [] }) => backWarnings)),
-    (warning) => t`WARNING: ${warning}`,
-  );
 }

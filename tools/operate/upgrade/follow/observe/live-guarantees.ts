@@ -110,7 +110,7 @@ export function changedGuarantees(
   // Whether the runbook lists this change. A runbook writes the home folder as `~`, so an expected value that contains
   // `~` cannot be compared and is accepted.
   const isAnnounced = ({ guarantee, after }: GuaranteeDifference) =>
-    runbook.changes?.some(
+    runbook.changes.some(
       (change) =>
         change.server === name &&
         change.guarantee === guarantee &&

@@ -197,7 +197,7 @@ export class UpgradePosition {
   }
 }
 
-/** Builds a position from a step number, as given by `--done` or by a progress file from an older version. */
+/** Builds a position from a step number, as given by `--done`. */
 function positionAfter(
   outline: RunbookOutline,
   { done, executed = 0 }: Pick<UpgradeProgress, 'done' | 'executed'>,

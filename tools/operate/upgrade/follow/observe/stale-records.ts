@@ -8,7 +8,6 @@ import {
 import { isStopped } from '../../../../model/cluster/unreachable.ts';
 import { t } from '../../../../base/text/language.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { isSuccessfulStartStep, type StoredStep } from './expected-state.ts';
 import { deviationMessage, type OperatorMessage } from '../text/operator-message.ts';
 
 /**
@@ -25,12 +24,10 @@ export function withoutStaleRecords(now: Snapshot): Snapshot {
 
 /**
  * Warns about groups that were in controller mode in an earlier upgrade attempt, which a stale record in the
- * controllers reveals. This is needed only for older runbooks, which neither check for the leftovers of such an attempt
- * nor remove them.
+ * controllers reveals.
  */
-export function leftoverWarnings({ steps }: StepsFile, polled: Snapshot): OperatorMessage[] {
-  const groups = new Set(steps.filter(lacksRollbackTasks).flatMap((step) => step.groups));
-  return [...groups]
+export function leftoverWarnings({ uncheckedGroups = [] }: StepsFile, polled: Snapshot): OperatorMessage[] {
+  return uncheckedGroups
     .filter((group) => polled.records?.has(group) && !withoutStaleRecords(polled).records!.has(group))
     .map((group) =>
       deviationMessage(
@@ -38,10 +35,6 @@ export function leftoverWarnings({ steps }: StepsFile, polled: Snapshot): Operat
       ),
     );
 }
-
-/** Whether a step starts a group in controller mode but has no rollback tasks, as is the case in older runbooks. */
-export const lacksRollbackTasks = (step: StoredStep): boolean =>
-  isSuccessfulStartStep(step) && step.after.includes('elected') && step.back !== null && step.back.tasks === undefined;
 
 /**
  * Whether a broker is known to run outside controller mode. A 4.x broker always does: it reports `enableControllerMode`

@@ -76,11 +76,13 @@ export async function siteOf(
 /** The site with a runbook from before rollbacks had tasks. */
 export function withOlderRunbook(site: SimulatedSite): SimulatedSite {
   const { controllers: _, ...runbook } = structuredClone(site.runbook);
-  for (const step of runbook.steps) {
-    step.back &&= { hand: step.back.hand, after: step.back.after };
-    step.before = step.before.filter((condition) => condition !== 'group unknown');
-  }
-  return { ...site, runbook };
+  const steps = runbook.steps.map(({ back, before, ...step }) =>
+    Object.assign(step, {
+      back: back && { hand: back.hand, after: back.after },
+      before: before.filter((condition) => condition !== 'group unknown'),
+    }),
+  );
+  return { ...site, runbook: stepsFileSchema.parse({ ...runbook, steps }) };
 }
 
 function releasesFor({ from, to, start, name, stages }: UpgradePlan): [string, string] {

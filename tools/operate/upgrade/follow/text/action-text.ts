@@ -119,11 +119,11 @@ export function confirmationPrompt(action: OperatorAction): string {
   return t`Press Enter when step ${number} is ${action.kind === 'undo' ? t`undone` : t`done`}: follow cannot observe it.`;
 }
 
-export function preparationText({ preparation = [] }: StepsFile): string {
+export function preparationText({ preparation }: StepsFile): string {
   return t`Preparation, before step 1:${instructionBlock(preparation)}`;
 }
 
-function verificationLines({ verification = [] }: StepsFile): OperatorMessage[] {
+function verificationLines({ verification }: StepsFile): OperatorMessage[] {
   const titles = verification.map((title, i) => `\n  V${i + 1}. ${title}`).join('');
   return titles === '' ? [] : [next(t`Continue with "Verification" in the runbook:${titles}`)];
 }

@@ -54,7 +54,7 @@ export class GuidanceMessageBuilder {
   opening(isUntouched: boolean): OperatorMessage[] {
     if (!this.filter.isUnused) return [];
     const { runbook } = this.#position.outline;
-    const { steps, warnings = [], decisions = [], fixFirst = [], preparation = [] } = runbook;
+    const { steps, warnings, decisions, fixFirst, preparation } = runbook;
     const rehearsed = steps.findLastIndex(({ ms }) => ms !== null) + 1;
     const limit = rehearsed === 0 ? t`No step of this runbook` : t`No step after step ${rehearsed}`;
     const isLate = !isUntouched && !this.#position.isPrepared && preparation.length > 0;

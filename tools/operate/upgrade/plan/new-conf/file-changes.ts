@@ -6,7 +6,6 @@ import { confIdOf, isGeneratedFromTemplate } from '../../site/shared-conf.ts';
 import { type ConfLines, confLinesAfterPlan, confLinesAtLastStart, type PlannedFiles } from '../new-files.ts';
 import { conflictingKeys } from '../shared-settings.ts';
 import { isUpgraded, stepsOnMember } from '../steps-on.ts';
-import type { EditableTextFile } from './stored-text.ts';
 
 /**
  * The changes that a plan makes to one file, combined over all servers that read it. Lines are identified by their line
@@ -102,22 +101,26 @@ function changeSettings(changes: FileChanges, server: DeployedServer, removed: C
 /**
  * Returns the lines of the file with the changes applied; null if a setting does not have a line to itself, as in a
  * quoted YAML string.
+ * @param bytes the file, read as ISO-8859-1
  */
-export function changedLines(text: EditableTextFile, changes: FileChanges): string[] | null {
-  const lines = [...text.lines];
+export function changedLines(bytes: string, changes: FileChanges): string[] | null {
+  const byteOrderMark = /^(?:\xef\xbb\xbf)?/.exec(bytes)![0];
+  const original = bytes.slice(byteOrderMark.length).match(/[^\r\n]*(?:\r\n?|\n)|[^\r\n]+/g) ?? [];
+  const lineEnd = /\r\n?|\n/.exec(bytes)?.[0] ?? '\n';
+  const lines = [...original];
   const replace = (number: number, content: string) => {
     lines[number - 1] = content + /[\r\n]*$/.exec(lines[number - 1]!)![0];
   };
   /** Returns the index after the last continuation line of a setting; null if the key is not on the expected line. */
   const endOf = (number: number, key: string) => {
-    if (text.lines[number - 1]?.trimStart().startsWith(key) !== true) return null;
+    if (original[number - 1]?.trimStart().startsWith(key) !== true) return null;
     let end = number;
-    while (end < lines.length && /(?<!\\)(\\\\)*\\[\r\n]+$/.test(text.lines[end - 1]!)) end++;
+    while (end < lines.length && /(?<!\\)(\\\\)*\\[\r\n]+$/.test(original[end - 1]!)) end++;
     return end;
   };
   for (const [number, after] of changes.replaced) {
     if (number > lines.length) return null;
-    replace(number, text.restored(after, lines[number - 1]!));
+    replace(number, Buffer.from(after).toString('latin1'));
   }
   for (const { line, key, value } of changes.generatedFor?.file.facts.pairs ?? []) {
     if (!lines[line - 1]!.includes('{{')) continue;
@@ -134,11 +137,11 @@ export function changedLines(text: EditableTextFile, changes: FileChanges): stri
     const end = after === null ? lines.length : endOf(after.line, after.key);
     if (end === null) return null;
     // In a script, the last setting can share its line with the quote that ends the configuration.
-    if (after !== null && /["']/.test(text.lines[end - 1]!) && !/["']/.test(after.value)) return null;
-    const indent = after === null ? '' : /^[ \t]*/.exec(text.lines[after.line - 1]!)![0];
-    const more = propertiesText(Object.fromEntries(settings)).replaceAll(/(.*)\n/g, `${indent}$1${text.lineEnd}`);
+    if (after !== null && /["']/.test(original[end - 1]!) && !/["']/.test(after.value)) return null;
+    const indent = after === null ? '' : /^[ \t]*/.exec(original[after.line - 1]!)![0];
+    const more = propertiesText(Object.fromEntries(settings)).replaceAll(/(.*)\n/g, `${indent}$1${lineEnd}`);
     const last = lines[end - 1] ?? '';
-    lines[Math.max(end - 1, 0)] = last + (/[^\r\n]$/.test(last) ? text.lineEnd : '') + more;
+    lines[Math.max(end - 1, 0)] = last + (/[^\r\n]$/.test(last) ? lineEnd : '') + more;
   }
-  return lines;
+  return [byteOrderMark, ...lines];
 }

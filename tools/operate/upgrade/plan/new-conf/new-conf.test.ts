@@ -162,9 +162,6 @@ const inGbk = (text: string) => Buffer.from(text.replaceAll('生产', '\xc9\xfa\
 const forms: Readonly<Record<string, (text: string) => Buffer>> = {
   CRLF: (text) => Buffer.from(crlf(text)),
   'UTF-8 with a BOM': (text) => Buffer.from(`\ufeff${text}`),
-  GBK: (text) => inGbk(crlf(text)),
-  'UTF-16LE': (text) => Buffer.from(`\ufeff${crlf(text)}`, 'utf16le'),
-  'UTF-16BE': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
 };
 
 test('a copy keeps the encoding and line endings of the original file', async () => {
@@ -172,8 +169,8 @@ test('a copy keeps the encoding and line endings of the original file', async ()
   const expected = (await written({ 'mq.yaml': yaml })).text('mq.yaml');
   for (const [name, saved] of Object.entries(forms))
     assert.deepEqual((await written({ 'mq.yaml': saved(yaml) })).bytes('mq.yaml'), saved(expected), name);
-  // RocketMQ cannot read a configuration in UTF-16.
-  for (const saved of [forms.CRLF!, forms.GBK!, (text: string) => Buffer.from(text.replaceAll('\n', '\r'))]) {
+  await assert.rejects(written({ 'mq.yaml': inGbk(yaml) }), /mq\.yaml.*save the file as UTF-8/);
+  for (const saved of [forms.CRLF!, inGbk, (text: string) => Buffer.from(text.replaceAll('\n', '\r'))]) {
     const { bytes } = await written({ ...pair(), 's.conf': saved(broker(1, '# 生产\nslaveReadEnable=false\n')) });
     assert.deepEqual(bytes('s.conf'), saved(broker(1, '# 生产\nslaveReadEnable=true\n')));
   }

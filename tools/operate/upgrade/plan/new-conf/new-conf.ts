@@ -6,7 +6,6 @@ import { stripReleaseComment } from '../../../../model/deployment/read/saved-rel
 import type { DeployedServer } from '../../site/server.ts';
 import type { PlannedFiles } from '../new-files.ts';
 import { changedLines, type FileChanges, fileChangesOf } from './file-changes.ts';
-import { decodeEditableTextFile } from './stored-text.ts';
 
 /**
  * Writes copies of the files that a plan changes, in their final state. Copies are exact and never masked, so only
@@ -60,10 +59,10 @@ function copyOf(changes: FileChanges): Buffer | null {
   const file = resolveUserPath(changes.file);
   // Give up unless the file is a regular file, because a pipe cannot be read again.
   if (!changes.isExact || !statSync(file, { throwIfNoEntry: false })?.isFile()) return null;
-  const text = decodeEditableTextFile(readFileSync(file));
-  const lines = changedLines(text, changes);
+  // ISO-8859-1 has a character for each byte, so whatever is not edited stays the same.
+  const lines = changedLines(readFileSync(file, 'latin1'), changes);
   // Remove the release that is recorded in a saved file, because it is the release before the upgrade.
-  return lines && text.encode(lines.map(stripReleaseComment));
+  return lines && Buffer.from(lines.map(stripReleaseComment).join(''), 'latin1');
 }
 
 /**

@@ -120,8 +120,9 @@ test('accounts are read as brokers read them, regardless of line endings and enc
 accounts:
 - { accessKey: operator, secretKey: 'a-long-secret', admin: YES, topicPerms: [] }
 `;
-  const wide = Buffer.from(`\ufeff${text}`, 'utf16le');
-  for (const saved of [text, text.replaceAll('\n', '\r'), wide]) {
+  writeFileSync(file('plain_acl.yml'), `\ufeff${text}`, 'utf16le');
+  assert.throws(access, /plain_acl\.yml.*save the file as UTF-8/);
+  for (const saved of [text, text.replaceAll('\n', '\r')]) {
     writeFileSync(file('plain_acl.yml'), saved);
     const { account, brokers } = access();
     assert.deepEqual(account, { accessKey: 'operator', secretKey: 'a-long-secret' });

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
+import escapeRegExp from 'escape-string-regexp';
 import type { FileEdit, SettingsEdit } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { omissionMark } from '../../platforms/excerpt.ts';
-import { escapeRegExp } from '../../platforms/file-edits.ts';
 
 export class Editor {
   readonly #folder: string;
