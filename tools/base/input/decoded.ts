@@ -6,8 +6,7 @@ import { isUtf8 } from 'node:buffer';
  */
 export function decodeText(bytes: Uint8Array): string {
   const text = new TextDecoder().decode(bytes).replaceAll(/\r(?!\n)/g, '\n');
-  // ASCII text in UTF-16 is valid UTF-8, with a zero after each letter.
-  if (isUtf8(bytes) && !bytes.includes(0)) return text;
-  const line = text.slice(0, text.search(/[\0\ufffd]/)).split('\n').length;
+  if (isUtf8(bytes)) return text;
+  const line = text.slice(0, text.indexOf('\ufffd')).split('\n').length;
   throw new Error(`line ${line} is in another encoding, such as UTF-16 or GBK: save the file as UTF-8`);
 }

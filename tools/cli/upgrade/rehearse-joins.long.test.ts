@@ -129,7 +129,12 @@ test('a rehearsal moves embedded controllers out of their NameServers', (t) => {
 
 test('a rehearsal moves standalone controllers into NameServers', (t) => {
   const hosts = ['ns-1', 'ns-2'];
-  const apart = Object.fromEntries(hosts.map((host) => [`controller-${host}.conf`, controllerOn(hosts, host)]));
+  const apart = Object.fromEntries(
+    hosts.map((host) => [
+      `controller-${host}.conf`,
+      { ...controllerOn(hosts, host), controllerStorePath: '/data/controller' },
+    ]),
+  );
   return rehearsed(t, {
     plan: 'controllers-into-nameservers',
     files: { ...namesrvs(), ...apart, ...pairOf('broker-a', hosts) },

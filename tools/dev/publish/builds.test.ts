@@ -155,16 +155,17 @@ test('the row of a build adds up only its own searches, and names only the setti
     searchOf({}),
   ];
   const page = pageOf([runOf({}, {})], searches);
-  assert.ok(page.includes(`${seriesDigest()} | 2 | 80 | 1 | 0 | 0 | 4 | unknown | 47 |`));
+  assert.ok(page.includes(`${seriesDigest()} | 2 | 80 | 1 | 0 | 0 | 4 | 0 | 47 |`));
   assert.match(page, /1 × \[lone-master.*\n- Run with: `b=2`;/);
 });
 
-test('every build shows its diverged replicas and allowed losses, which are unknown in an old search', () => {
+test('every build shows its diverged replicas and allowed losses, which may be unknown', () => {
   const failures = [{ after: [], failed: ['replica-log differs'], issues: [], diverged: true as const }];
   for (const build of [{}, patched]) {
     const page = (fields: Partial<RecordedSearch>) =>
       pageOf([runOf({}, {})], [searchOf({ ...build, cleanRuns: [3, 4], ...fields })]);
-    assert.ok(page({}).includes('| 40 | 0 | 1 | unknown | 2 | unknown | 4 |'));
+    const unknown = [{ after: [], failed: [], issues: [], diverged: 'unknown' as const }];
+    assert.ok(page({ failures: unknown, allowed: 'unknown' }).includes('| 40 | 0 | 1 | unknown | 2 | unknown | 4 |'));
     assert.match(page({ failures, allowed: 51 }), /\| 40 \| 0 \| 1 \| 1 \| 2 \| 51 \| 4 \|[^]*replica-log differs/);
   }
 });
@@ -189,15 +190,14 @@ test('a scenario that ran only the old release does not count', () => {
 test('no later result hides unexplained missing messages', () => {
   const step = failedStepWith([{ check: 'pop-delivered', count: 40, dependsOnTiming: true }], 'ConditionFailure', true);
   const recorded = compactResult(scenarioWith(scenario, step));
-  for (const missing of [recorded, { ...recorded, missing: undefined }])
-    for (const later of [{}, lost]) {
-      const runs = [runOf({}, missing), runOf({}, later)];
-      const published = publishedBuilds(hashes, runs);
-      assert.notEqual(published[0]!.standings.get(scenario)!.verdict, 'pass');
-      assert.match(summaryTable(published)[2]!, /\| 1 \|$/);
-      assert.match(pageOf(runs), /killed` on 5\.5\.1, in which \*\*messages were missing/);
-      assert.ok(!scenariosWithoutResult('5.5.1', published[0]!.standings).includes(scenario));
-    }
+  for (const later of [{}, lost]) {
+    const runs = [runOf({}, recorded), runOf({}, later)];
+    const published = publishedBuilds(hashes, runs);
+    assert.notEqual(published[0]!.standings.get(scenario)!.verdict, 'pass');
+    assert.match(summaryTable(published)[2]!, /\| 1 \|$/);
+    assert.match(pageOf(runs), /killed` on 5\.5\.1, in which \*\*messages were missing/);
+    assert.ok(!scenariosWithoutResult('5.5.1', published[0]!.standings).includes(scenario));
+  }
 });
 
 test("a patch's runs count only if the build had today's code of its patches", () => {

@@ -78,7 +78,7 @@ test('the worst of several results is published, and results that differ depend 
 });
 
 test('a failure is unchanged only if it is the same failure, and fixed only if it always occurred', () => {
-  const unexplained = { verdict: 'fail', failure: 'timeout a' };
+  const unexplained = { verdict: 'fail', findings: ['timeout a'] };
   const cases: [before: object, now: object, change: string][] = [
     [{}, {}, 'unchanged'],
     [{}, unexplained, 'new-failure'],
@@ -89,7 +89,7 @@ test('a failure is unchanged only if it is the same failure, and fixed only if i
     [always, { ...always, issues: ['other'] }, 'new-failure'],
     [always, unexplained, 'new-failure'],
     [unexplained, unexplained, 'unchanged'],
-    [unexplained, { ...unexplained, failure: 'timeout b' }, 'new-failure'],
+    [unexplained, { ...unexplained, findings: ['timeout b'] }, 'new-failure'],
     [always, {}, 'fixed'],
     [{ ...always, scenario: 'x' }, {}, 'passed-this-time'],
     [always, { verdict: 'inconclusive' }, 'not-compared'],

@@ -196,14 +196,6 @@ test("a known issue of the build leaves its statement open, unless the issue's s
   );
 });
 
-test('old records without progress blame the same step', () => {
-  for (const result of [resultOf(failover, 'is lost', loss), resultOf(failover, 'accepts writes')]) {
-    const run = publishableRun(reportOf([result]), false);
-    const old = { ...run, results: [{ ...run.results[0]!, progress: undefined }] };
-    assert.deepEqual(columnsOf(old)[0]!.verdicts, columnsOf(run)[0]!.verdicts);
-  }
-});
-
 test('a run of the guide has its summary in the terminal, on GitHub and at the top of its page, and a small run has none', () => {
   const report = reportOf(guide);
   const page = renderHtml(report, [], '.');

@@ -100,5 +100,5 @@ test("a search's record has each failed check and the allowed losses, unless its
     [failures, allowed],
     [[{ after: ['killed'], failed: ['replica-log differs'], issues: [], diverged: true }], 51],
   );
-  assert.equal(searchFigures([entry, { ...entry, failed: undefined }]).allowed, undefined);
+  assert.equal(searchFigures([entry, { ...entry, allowed: undefined }]).allowed, 'unknown');
 });

@@ -35,6 +35,8 @@ test('a loss ends the run of clean faults, and belongs to the faults before its 
     faults: { killed: 6, paused: 3 },
     unchecked: 0,
     losses: [{ after: ['paused', 'killed'], issues: ['one'] }],
+    failures: [],
+    allowed: 'unknown',
     cleanRuns: [4, 3],
   });
   assert.equal(searchOf({ loss: 'yes', cause: { text: 'new', isKnown: false } }).losses[0]!.unexplained, 'new');

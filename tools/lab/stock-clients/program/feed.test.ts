@@ -13,7 +13,7 @@ test('a feed has a topic, an optional tag and a numbered body', () => {
     assert.throws(() => parseFeed(text), /needs a topic and a body/);
 });
 
-test('a text file loses its byte order mark, and a binary one is sent as it is', async () => {
+test('a file is sent as it is, with the number in place of {n} if it is text', async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'body');
   assert.throws(() => parseFeed(`T=@${file}`), /no such file/);
@@ -22,7 +22,7 @@ test('a text file loses its byte order mark, and a binary one is sent as it is',
     writeFileSync(file, content);
     return parseFeed(`T=@${file}`).body(1);
   };
-  assert.equal(String(bodyOf('\uFEFF订单{n}')), '订单1');
+  assert.equal(String(bodyOf('订单{n}')), '订单1');
   for (const bytes of [Buffer.of(8, 0x96, 0), Buffer.of(8, 13)]) assert.deepEqual(bodyOf(bytes), bytes);
 });
 

@@ -84,7 +84,8 @@ export class InputFiles {
     const place = this.place(file);
     const content =
       this.#contents.get(`${inputLimits.deploymentBytes} ${place}`) ?? readInputFile(place, inputLimits.settingsBytes);
-    return textOfInput(content);
+    // The caller only searches it for names in ASCII, which any encoding has.
+    return Buffer.isBuffer(content) ? content.toString().replaceAll('\0', '') : content;
   }
 
   isFile(file: string): boolean {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { isCoercedByYaml } from '../../../model/deployment/access-control.ts';
@@ -25,10 +26,12 @@ const secrets = /long-secret|another-secret|bcdef|0123456|ecret"/;
 test('an accounts file is rejected exactly if real brokers reject it, and otherwise yields the same accounts', () => {
   assert.ok(recorded.length > 70);
   for (const { name, text, base64, ...outcomes } of recorded) {
-    const read = readAccounts({
-      path: 'plain_acl.yml',
-      text: decodeText(Buffer.from(base64 ?? text!, base64 ? 'base64' : 'utf8')),
-    });
+    const bytes = Buffer.from(base64 ?? text!, base64 ? 'base64' : 'utf8');
+    if (!isUtf8(bytes)) {
+      assert.throws(() => decodeText(bytes), /save the file as UTF-8/, name);
+      continue;
+    }
+    const read = readAccounts({ path: 'plain_acl.yml', text: decodeText(bytes) });
     for (const [version, outcome] of Object.entries(outcomes)) {
       const broker = fixedBroker(0, { aclEnable: true }, { version, assumed: true });
       const findings = rule.check(new Deployment([broker], [], [], [read]));

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { fakeServer, clientFor, brokerAnswers, clusterInfo } from '../../../model/cluster/fake-server.fixture.ts';
+import { migrateStepsFile } from '../runbook/migration/steps-file.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { follow } from './follow.ts';
 import { initialProgress } from './progress.ts';
@@ -15,13 +16,13 @@ test('follow reports a rejected request only once, although every poll repeats i
   answers.set(RequestCode.GET_BROKER_RUNTIME_INFO, { code: 16, remark: 'no permission' });
   const servers = [{ name: 'broker-a-0', role: 'broker', group: 'broker-a', address, runs: true, release: '5.3.3' }];
   const stop = { number: 1, verb: 'stop', title: 'Stop', servers: ['broker-a-0'], groups: ['broker-a'] };
-  const steps = [{ ...stop, before: [], after: [], hand: [], condition: null, noReturn: null, ms: null }];
+  const steps = [{ ...stop, before: [], after: [], hand: [], condition: null, noReturn: null, ms: null, back: null }];
   const lines = [] as string[];
   const end = new AbortController();
   const over = follow({
     client: clientFor(t),
     namesrvAddrs: [address],
-    runbook: { from: '5.3.3', to: '5.3.3', servers, steps } as unknown as StepsFile,
+    runbook: migrateStepsFile({ version: 2, from: '5.3.3', to: '5.3.3', servers, steps }) as StepsFile,
     progress: initialProgress,
     signal: end.signal,
     announce: () => undefined,
@@ -50,13 +51,14 @@ test('only an empty line, y or yes confirms, and any other line repeats the prom
   const over = follow({
     client: clientFor(t),
     namesrvAddrs: [address],
-    runbook: {
+    runbook: migrateStepsFile({
+      version: 2,
       from: '5.3.3',
       to: '5.3.3',
       servers,
       steps,
       preparation: [{ host: null, parts: [] }],
-    } as unknown as StepsFile,
+    }) as StepsFile,
     progress: initialProgress,
     signal: end.signal,
     keyboard: keyboard as unknown as Interface,

@@ -28,7 +28,7 @@ for (const [name, runbook] of Object.entries(runbooks)) {
       name.startsWith('elected') ? clusterWithControllers(runbook) : undefined,
     );
     // An older runbook does not say which settings a restart brings.
-    if (runbook.version === 2)
+    if (!name.includes('186b806a'))
       for (const server of runbook.servers) upgrade.cluster.settings.set(server.name, { aclEnable: 'true' });
     return upgrade;
   };

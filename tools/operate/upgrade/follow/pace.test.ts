@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { stepsFileSchema } from '../runbook/steps-file.ts';
 import { wrapMessage } from './text/operator-message.ts';
 import { readProgress } from './progress.ts';
 import { upgradeRecordMarkdown } from './record.ts';
@@ -71,19 +72,18 @@ test('a slave that never gets in sync gets a remedy after two minutes, and --bac
   assert.doesNotMatch(polls(24), /^After/m);
   assert.match(polls(1), /^This condition is still not met after 2 min 00 s: .* procedure resync-replica/);
   const [warning, outdated, first] = rollbackInstructions(runbook, tracker.progress).details;
-  assert.match(warning!, /^WARNING: A rollback can lose messages/);
-  assert.match(outdated!, /^WARNING: This runbook is from an older version/);
+  assert.match(warning!, /^WARNING:\s+A rollback can lose messages/);
+  assert.match(outdated!, /^WARNING:\s+This runbook is from an older version/);
   assert.match(first!, /^Undo step 13:\n.*\n {4}sh bin\/mqshutdown broker\n {2}Continue when /);
 });
 
 test("--back prints the runbook's warnings for the steps that it covers, once each", () => {
   const steps = runbook.steps.map((step) => ({ ...step, backWarnings: [step.number > allow ? 'late' : 'early'] }));
+  const stored = stepsFileSchema.parse({ ...runbook, steps, rollbackWarnings: undefined });
   const warnings = (done: number) =>
-    rollbackInstructions({ ...runbook, steps }, { done }).details.filter((detail) =>
-      /^WARNING: (?!This runbook)/.test(detail),
-    );
-  assert.deepEqual(warnings(stopMaster), ['WARNING: early']);
-  assert.deepEqual(warnings(allow), ['WARNING: early', 'WARNING: late']);
+    rollbackInstructions(stored, { done }).details.filter((detail) => detail.startsWith('WARNING:'));
+  assert.deepEqual(warnings(stopMaster), ['WARNING:\n  early']);
+  assert.deepEqual(warnings(allow), ['WARNING:\n  early', 'WARNING:\n  late']);
 });
 
 test('--back without a recorded step says that its entries may be incomplete', () => {

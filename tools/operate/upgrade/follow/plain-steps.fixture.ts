@@ -14,5 +14,5 @@ export function plainStepsFile(
   upgrade: { plan: UpgradePlan; from: Target; to: Target },
   script: readonly ScriptStep[],
 ): StepsFile {
-  return buildStepsFile(upgrade, script, null, nothingAround as never);
+  return { ...buildStepsFile(upgrade, script, null, nothingAround as never), changes: null };
 }

@@ -121,12 +121,9 @@ test('in a terminal, prose is wrapped and each command is unbroken on its own li
 });
 
 test('a version 1 steps.json is read without loss, and parts are derived for its instructions', () => {
-  const written = JSON.parse(readFileSync(path.join(import.meta.dirname, 'steps-version-1.json'), 'utf8')) as unknown;
+  const written = JSON.parse(readFileSync(path.join(import.meta.dirname, 'steps-version-1.json'), 'utf8')) as object;
   const read = stepsFileSchema.parse(written);
-  assert.deepEqual(
-    JSON.parse(JSON.stringify(read, (key, value: unknown) => (key === 'parts' ? undefined : value))),
-    written,
-  );
+  assert.partialDeepStrictEqual(read, { ...written, version: 2 });
   assert.deepEqual(instructionLines(read.steps[0]!.hand[0]!), [
     'On 10.4.0.11, stop the NameServer:',
     '    sh bin/mqshutdown namesrv',

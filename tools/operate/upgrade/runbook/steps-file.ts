@@ -142,8 +142,8 @@ const content = z.strictObject({
   preparation: instructions,
   beforeRollback: instructions,
   cleanup: instructions,
-  /** The guarantees that the plan changes, with their new values. */
-  changes: z.array(z.strictObject({ server: z.string(), guarantee: guaranteeSchema, after: z.string() })),
+  /** The guarantees that the plan changes, with their new values. Null if they were not examined. */
+  changes: z.array(z.strictObject({ server: z.string(), guarantee: guaranteeSchema, after: z.string() })).nullable(),
   /**
    * Warnings to read before beginning: the dangers, the risks that the upgrade adds, and the risks that were accepted
    * with `--accept`.

@@ -25,7 +25,13 @@ const definedAt = (line: number, ...texts: string[]) => ({
   steps: texts.map((text) => ({ id: text, text, astNodeIds: [] })),
 });
 const part = (startedMs: number) => ({
-  part: { request: {} as ConformanceRequest, targetHash: 'same', startedMs, selected: [], hashes: {} },
+  part: {
+    request: {} as ConformanceRequest,
+    targetHash: 'same',
+    startedMs,
+    selected: [],
+    hashes: { [`${uri}:1`]: 'same' },
+  },
 });
 
 async function interruptedRun(folder: string, ...results: readonly ScenarioResult[]) {

@@ -32,7 +32,15 @@ const issues = applicableIssues(knownIssues(), [{ role: 'broker', version: '5.5.
 const lostMs = Date.parse('2026-01-01T10:00:00Z');
 const loss = {
   check: 'no-acknowledged-loss',
-  origins: [{ broker: 'broker-a-0', fromMs: lostMs, untilMs: lostMs + 2000 }],
+  origins: [
+    {
+      broker: 'broker-a-0',
+      fromMs: lostMs,
+      untilMs: lostMs + 2000,
+      traits: ['tail', 'successor-in-sync'] as const,
+      sends: [[lostMs, lostMs] as const],
+    },
+  ],
 };
 const flapping = { check: 'sync-state-set', id: 'sync-state-set-flapping' };
 const violated = (...violations: NonNullable<FailureDetails['violations']>): FailureDetails => ({

@@ -15,7 +15,7 @@ export const cases: readonly RuleTestCase[] = [
     }),
   ),
   {
-    finds: ['D70/value'],
+    finds: ['D6/value'],
     bad: [brokerFileOfBytes('fileReservedTime=\xa019')],
     nearMiss: [brokerFileOfBytes('fileReservedTime=\t19')],
   },

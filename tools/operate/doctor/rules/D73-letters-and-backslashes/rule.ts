@@ -70,15 +70,28 @@ function findEncodingMismatches({ files }: Deployment): Diagnostic[] {
       const line = file.given(key);
       return line === undefined || !/[^\t -~]/.test(line.value) ? [] : [{ file, line }];
     });
-    const byName = Map.groupBy(lines, ({ line }) => decodedForDisplay(line.value).normalize('NFC').trim());
+    // The letters of a name that is not in UTF-8 are unknown, so names can then be told apart only by their ASCII.
+    const hasUnknown = lines.some(({ line }) => readableName(line.value).includes('\ufffd'));
+    const nameOf = (value: string) =>
+      hasUnknown ? readableName(value).replaceAll(/[^ -~]+/g, '…') : readableName(value);
+    const byName = Map.groupBy(lines, ({ line }) => nameOf(line.value));
     return [...byName].flatMap(([name, namesakes]) => {
-      const other = namesakes.find(({ line }) => line.value !== namesakes[0]!.line.value);
+      const other = namesakes.find(({ line }) => isEncodedOtherwise(line.value, namesakes[0]!.line.value));
       if (other === undefined) return [];
       const text = `${key} = ${name} is encoded differently here and in ${namesakes[0]!.file.path}`;
       return [diagnosticAtLines('bytes', other.file, other.line, text)];
     });
   });
 }
+
+/** Two names that are both in an unknown encoding may simply be different names. */
+function isEncodedOtherwise(value: string, other: string): boolean {
+  const [isUnknown, isOtherUnknown] = [value, other].map((text) => decodedForDisplay(text).includes('\ufffd'));
+  if (isUnknown || isOtherUnknown) return isUnknown !== isOtherUnknown;
+  return value !== other && readableName(value) === readableName(other);
+}
+
+const readableName = (value: string) => decodedForDisplay(value).normalize('NFC').trim();
 
 const like = {
   reason: 'RocketMQ reads its file byte by byte, as ISO-8859-1 with escapes, and writes it as UTF-8 without escapes.',

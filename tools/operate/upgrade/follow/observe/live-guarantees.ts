@@ -106,11 +106,11 @@ export function changedGuarantees(
     .slice(step.number)
     .some((step) => isLaunchStep(step) && step.servers.includes(name));
   const isCompared = ({ guarantee }: GuaranteeDifference) =>
-    invariants.has(guarantee) || (isLastStart && runbook.changes !== undefined);
+    invariants.has(guarantee) || (isLastStart && runbook.changes !== null);
   // Whether the runbook lists this change. A runbook writes the home folder as `~`, so an expected value that contains
   // `~` cannot be compared and is accepted.
   const isAnnounced = ({ guarantee, after }: GuaranteeDifference) =>
-    runbook.changes.some(
+    runbook.changes?.some(
       (change) =>
         change.server === name &&
         change.guarantee === guarantee &&

@@ -137,7 +137,7 @@ export class SimulatedRun {
       if (completedServers.length === 0 || step.back === null) continue;
       this.type(this.site.script[step.number - 1]!, true, completedServers);
       this.idle(/start|stop|writes/.test(step.verb) ? settlingTicks : 0, isWatched);
-      if (step.back.tasks === undefined) continue;
+      if (step.back.tasks.length === 0) continue;
       for (const { place, action, members } of this.site.script[step.number - 1]!.rollback!.tasks)
         for (const member of place === 'after' ? members : [])
           this.cluster.apply(action, this.cluster.server(nameOf(member)));

@@ -11,7 +11,10 @@ test('an instruction from a version 1 steps.json is split at its listed commands
     { kind: 'shell', line: start },
     textPart('Go on when mqadmin clusterList lists it.'),
   ];
-  assert.partialDeepStrictEqual(migrateStepsFile({ version: 1, hand: [{ host: 'mq1', text, commands: [start] }] }), {
-    hand: [{ parts }],
-  });
+  assert.partialDeepStrictEqual(
+    migrateStepsFile({ version: 1, steps: [], hand: [{ host: 'mq1', text, commands: [start] }] }),
+    {
+      hand: [{ parts }],
+    },
+  );
 });

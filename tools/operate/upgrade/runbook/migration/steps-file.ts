@@ -19,11 +19,11 @@ type Step = z.infer<typeof stepSchema>;
 
 const fileSchema = z.looseObject({ version: z.literal([1, 2]), steps: z.array(stepSchema) });
 
-const emptyLists = {
+const absentSections = {
   preparation: [],
   beforeRollback: [],
   cleanup: [],
-  changes: [],
+  changes: null,
   warnings: [],
   decisions: [],
   fixFirst: [],
@@ -37,7 +37,7 @@ export function migrateStepsFile(stored: unknown): unknown {
   const file = data.version === 1 ? (withParts(data) as typeof data) : data;
   const { steps, rollbackWarnings = rollbackWarningsOf(steps) } = file;
   const unsafe = steps.filter(lacksRollbackTasks);
-  const migrated = { ...emptyLists, ...file, version: 2, steps: steps.map(withRollback), rollbackWarnings };
+  const migrated = { ...absentSections, ...file, version: 2, steps: steps.map(withRollback), rollbackWarnings };
   if (unsafe.length === 0 || !Array.isArray(rollbackWarnings)) return migrated;
   const outdated = t`This runbook is from an older version of Switchlab. Its rollback is unsafe after a failover, and leaves files with which another upgrade can erase a commit log. Run rehearse --dry-run on your files from before the upgrade, and roll back with the new runbook.`;
   return {
