@@ -26,7 +26,7 @@ export interface MemberPlan extends Pick<LogConversionTask, 'files' | 'segmentBy
   /** The source paths of the files for the new store's `config` folder, by file name. */
   readonly tables: ConfigFileCopies;
   readonly carried: CarriedOverState;
-  /** Absent from the plans that 0.10.0 saved. */
+  /** The permissions and owner for the new store. Without them, it gets the defaults of the process. */
   readonly modes?: StoreModes;
   /** True if the new store replaces the old one, whose files are deleted during the conversion. */
   readonly inPlace: boolean;
