@@ -89,6 +89,7 @@ Given(
     (name: string, settings: SettingParameter) => ({
       settings,
       role: roleFromProcessName(name),
+      isOfOneProcess: true,
       least: serverPhraseForName(name).least,
     }),
     beforeCluster,

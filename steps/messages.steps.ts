@@ -14,14 +14,18 @@ import {
   assertOnlyUnreplicatedLost,
 } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
 import { noLossAllowed } from '../tools/lab/assertions/messages/message-evidence.ts';
-import { runCheckNeedingSyncSlave, runSendOutcomeCheck } from '../tools/lab/assertions/messages/unawaited-slaves.ts';
+import {
+  isOutcomeOfSlave,
+  runCheckNeedingSyncSlave,
+  runSendOutcomeCheck,
+} from '../tools/lab/assertions/messages/unawaited-slaves.ts';
 import * as answers from '../tools/lab/assertions/messages/send-outcomes.ts';
 import { assertNoRoute, awaitTraffic, awaitTrafficOlderThanLag } from '../tools/lab/assertions/roles/group.ts';
 import { awaitTopicOnReplicas } from '../tools/lab/assertions/replication/replica-logs.ts';
 import { awaitLeaveSet } from '../tools/lab/assertions/roles/sync-state-set.ts';
 import type { OutcomeKind } from '../tools/lab/judge/history/ledger.ts';
 import { assertDeliveredWereFlushed, assertUnflushed } from '../tools/lab/assertions/messages/flushed-messages.ts';
-import { trafficPrerequisites } from '../tools/lab/settings/step-traits.ts';
+import { type StepTraits, trafficPrerequisites } from '../tools/lab/settings/step-traits.ts';
 import { resolveOneServer } from '../tools/lab/trial/who.ts';
 import {
   after,
@@ -53,6 +57,8 @@ const outcomes = [
   'unknown',
 ] satisfies OutcomeKind[];
 const ofOutcome = (outcome: string) => requireWordAmong(outcome, outcomes);
+const ofExpectedOutcome = (outcome: string): StepTraits =>
+  isOutcomeOfSlave(outcome) ? { expectsFailedSends: true } : ofOutcome(outcome);
 const afterLargeMessages = after('producers that send large messages as fast as they can');
 
 Given(
@@ -76,7 +82,7 @@ Given(
 
 Given(
   'an old producer and an old consumer at work',
-  declares({ gives: trafficPrerequisites }),
+  declares({ gives: trafficPrerequisites, ownsTraffic: true }),
   async function (this: SwitchlabWorld) {
     await requireGroupOnline(this.trial);
     await this.trial.startTraffic(['old']);
@@ -146,7 +152,10 @@ Then('producers find no route', declares({ gives: trafficPrerequisites }), async
 
 Then(
   'sends {outcome}',
-  traits((outcome: OutcomeKind) => (outcome === 'SEND_OK' ? { awaits: 'master' } : ofOutcome(outcome)), whileProducing),
+  traits(
+    (outcome: OutcomeKind) => (outcome === 'SEND_OK' ? { awaits: 'master' } : ofExpectedOutcome(outcome)),
+    whileProducing,
+  ),
   async function (this: SwitchlabWorld, outcome: OutcomeKind) {
     await runSendOutcomeCheck(this.trial, outcome, answers.awaitSendOutcome);
   },
@@ -154,7 +163,7 @@ Then(
 
 Then(
   'sends keep ending with {word}',
-  traits(ofOutcome, whileProducing),
+  traits(ofExpectedOutcome, whileProducing),
   async function (this: SwitchlabWorld, outcome: OutcomeKind) {
     await runSendOutcomeCheck(this.trial, outcome, answers.assertSendOutcomeStays);
   },
@@ -164,9 +173,13 @@ Then('sends that arrive in small pieces are acknowledged', afterTraffic, async f
   await sendInPieces(this.trial);
 });
 
-Then('no send is acknowledged', whileProducing, async function (this: SwitchlabWorld) {
-  await runCheckNeedingSyncSlave(this.trial, () => answers.assertNoSendAcknowledged(this.trial));
-});
+Then(
+  'no send is acknowledged',
+  declares({ expectsFailedSends: true }, whileProducing),
+  async function (this: SwitchlabWorld) {
+    await runCheckNeedingSyncSlave(this.trial, () => answers.assertNoSendAcknowledged(this.trial));
+  },
+);
 
 Then(
   'sends stall for haMaxTimeSlaveNotCatchup and one check',

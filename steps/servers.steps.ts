@@ -15,7 +15,12 @@ import {
 } from '../tools/lab/actions/faults/registration.ts';
 import { recoverServers, restartServers, type RecoveryVariant } from '../tools/lab/actions/faults/recovery.ts';
 import { ControllerRecordCheck } from '../tools/lab/assertions/controllers/controller-record.ts';
-import { assertState, stateTraits } from '../tools/lab/assertions/assert-state.ts';
+import {
+  assertState,
+  assertStateStays,
+  lastingStateTraits,
+  stateTraits,
+} from '../tools/lab/assertions/assert-state.ts';
 import {
   awaitOnlyInSync,
   assertSetUnchanged,
@@ -227,6 +232,14 @@ When(
 Then('{who} {state}', traits(stateTraits), async function (this: SwitchlabWorld, who: string, state: string) {
   await assertState(this.trial, who, state);
 });
+
+Then(
+  '{who} {state}, and that stays true{period}',
+  traits(lastingStateTraits),
+  async function (this: SwitchlabWorld, who: string, state: string, durationMs: number | null) {
+    await assertStateStays(this.trial, who, state, durationMs);
+  },
+);
 
 Then(
   'only {who} is in the SyncStateSet',

@@ -170,7 +170,7 @@ Then(
 
 const measuring = 'producers that measure outages';
 
-Given(measuring, declares({ gives: trafficPrerequisites }), async function (this: SwitchlabWorld) {
+Given(measuring, declares({ gives: trafficPrerequisites, ownsTraffic: true }), async function (this: SwitchlabWorld) {
   await this.trial.with(OutageMeter).startTraffic();
 });
 

@@ -16,7 +16,7 @@ async function rehearsed(t: TestContext, ...steps: readonly object[]) {
   const stage = {
     title: 'Master',
     for: 'each group',
-    steps: steps.map((step) => Object.assign({ on: 'master', requirement, hand: ['Do it.'] }, step)),
+    steps: steps.map((step) => Object.assign({ requirement, hand: ['Do it.'] }, step)),
   };
   const start = { namesrv: 'from', controller: 'none', broker: 'from', roles: 'fixed', controllers: 'none' };
   writeFileSync(
@@ -42,10 +42,10 @@ async function rehearsed(t: TestContext, ...steps: readonly object[]) {
 test('a rollback fails if it leaves the new release, or restores a file without a restart', async (t) => {
   const { wayBack, conclusion, all } = await rehearsed(
     t,
-    { stop: 'it' },
-    { set: { maxMessageSize: 999_999 }, rollback: { restore: ['maxMessageSize'], hand: ['Undo it.'] } },
-    { upgrade: 'it' },
-    { start: 'it', after: ['serves', 'acknowledged'] },
+    { stop: 'master' },
+    { set: { maxMessageSize: 999_999 }, on: 'master', rollback: { restore: ['maxMessageSize'], hand: ['Undo it.'] } },
+    { upgrade: 'master' },
+    { start: 'master', after: ['serves', 'acknowledged'] },
   );
   assert.match(String(wayBack?.failure), /reference:new.*maxMessageSize/, all);
   assert.equal(conclusion, 'do not');

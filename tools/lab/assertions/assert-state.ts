@@ -1,4 +1,5 @@
-import { ScenarioError } from '../../base/errors.ts';
+import { setTimeout as delay } from 'node:timers/promises';
+import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
 import { isSettingTrue } from '../../base/input/settings-file.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { type Role, roles } from '../settings/role.ts';
@@ -6,15 +7,25 @@ import { settingPrerequisite, type StepTraits, subjectKindSets, wrongModeText } 
 import { explainCutOff, explainTakenDown, isTakenDown, takenDownError } from '../trial/taken-down.ts';
 import type { Trial } from '../trial/trial.ts';
 import { resolveServers, parseServerPhrase } from '../trial/who.ts';
+import { brokerIntervalMs } from './intervals.ts';
 import type { ServerState } from './server-state.ts';
 import { serverStates } from './states.ts';
 
+const pollMs = 200;
 const slaveRead = settingPrerequisite('broker', 'slaveReadEnable');
 
 /** The traits of the step "{who} {state}". */
 export function stateTraits(who: string, text: string): StepTraits {
   const { role, state } = stateNamed(text);
-  const { holds: _holds, stopped: _stopped, needsCopy: _needsCopy, readsMessages, needs = [], ...traits } = state;
+  const {
+    holds: _holds,
+    stopped: _stopped,
+    needsCopy: _needsCopy,
+    actsOnCluster: _acts,
+    readsMessages,
+    needs = [],
+    ...traits
+  } = state;
   const { kind } = parseServerPhrase(who);
   const readsSlave = readsMessages && (kind === 'slave' || kind === 'all replicas');
   return {
@@ -24,7 +35,54 @@ export function stateTraits(who: string, text: string): StepTraits {
   };
 }
 
-export async function assertState(trial: Trial, who: string, text: string): Promise<void> {
+/** The traits of the step "{who} {state}, and that stays true". */
+export function lastingStateTraits(who: string, text: string): StepTraits {
+  const { actsOnCluster } = stateNamed(text).state;
+  const mistake = `"${text}" cannot be checked repeatedly, because the check changes the cluster. Remove ", and that stays true".`;
+  return { ...stateTraits(who, text), ...(actsOnCluster && { mistake }) };
+}
+
+/**
+ * Waits for a state, and then checks that it keeps holding for the same servers.
+ * @param durationMs by default, until every periodic task of a broker that could end the state has run
+ */
+export async function assertStateStays(
+  trial: Trial,
+  who: string,
+  text: string,
+  durationMs: number | null,
+): Promise<void> {
+  const servers = await assertState(trial, who, text);
+  const { state } = stateNamed(text);
+  const failure = () =>
+    state.holds(trial, servers).then(
+      () => null,
+      (thrown: unknown) => {
+        if (thrown instanceof ConditionFailure) return thrown.details.seen ?? thrown.message;
+        throw thrown;
+      },
+    );
+  const untilMs =
+    Date.now() + (durationMs ?? trial.within('quiet').deadlineMs + brokerIntervalMs(trial, 'registerNameServerPeriod'));
+  trial.isWatching = true;
+  try {
+    for (; Date.now() < untilMs; await delay(pollMs)) {
+      const seen = await failure();
+      if (seen !== null)
+        throw new ConditionFailure(`"${who} ${text}" did not stay true: ${seen}`, {
+          kind: 'lapse',
+          id: 'state-stays',
+          seen,
+          isLate: true,
+        });
+    }
+  } finally {
+    trial.isWatching = false;
+  }
+}
+
+/** Returns the servers of which the state holds. */
+export async function assertState(trial: Trial, who: string, text: string): Promise<PlannedServer[]> {
   const { role, state } = stateNamed(text);
   const wrongMode = wrongModeText(state, trial.mode);
   if (wrongMode !== null) throw new ScenarioError(wrongMode);
@@ -38,6 +96,7 @@ export async function assertState(trial: Trial, who: string, text: string): Prom
   if (state.readsMessages) requireReadable(trial, servers);
   try {
     await state.holds(trial, servers);
+    return servers;
   } catch (thrown) {
     const explained = state.stopped === undefined ? explainTakenDown(trial, servers, thrown) : thrown;
     throw state.needsCopy ? explainCutOff(trial, servers, explained) : explained;

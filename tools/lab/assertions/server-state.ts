@@ -17,6 +17,8 @@ export interface StateTraits extends StepTraits {
   readonly needsCopy?: true;
   /** True if the check reads messages from the named servers, which a slave allows only with `slaveReadEnable`. */
   readonly readsMessages?: true;
+  /** True if the check starts a server, or sends what it may send only once. */
+  readonly actsOnCluster?: true;
 }
 
 export interface ServerState extends StateTraits {

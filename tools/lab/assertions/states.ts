@@ -81,6 +81,7 @@ const ofSlaves: StateTraits = { subjects: subjectKindSets.slaves };
 const mayBeStopped: StateTraits = { stopped: 'allowed' };
 /** The traits of a state that concerns all running servers of a role together, whichever of them the step names. */
 const ofAllRunning: StateTraits = { stopped: 'skipped' };
+const acts: StateTraits = { actsOnCluster: true };
 const copies: StateTraits = { needsCopy: true };
 const comparesWithMaster: StateTraits = {
   subjects: subjectKindSets.withSlaves,
@@ -197,6 +198,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   'appends to that queue': ofEach(
     assertAppendsToSingleQueue,
     ofMaster,
+    acts,
     after('a queue whose messages the slave has copied'),
   ),
   'gets each of these timer messages once': ofEach(
@@ -336,8 +338,8 @@ const ofControllers: Readonly<Record<string, ServerState>> = {
   'has the same log': ofAll(assertSameControllerLogs, ofAllRunning, { least: { controller: 2 } }),
   'has no leader': ofAll(assertNoControllerLeader, ofAllRunning),
   'stays out of the group': ofEach(assertControllerStaysOut, mayBeStopped, { least: { controller: 2 } }),
-  'votes once in a term': ofEach(assertOneVotePerTerm, { least: { controller: 3 } }),
-  'refuses to start with its settings': ofEach(assertRefusesToStart, mayBeStopped),
+  'votes once in a term': ofEach(assertOneVotePerTerm, acts, { least: { controller: 3 } }),
+  'refuses to start with its settings': ofEach(assertRefusesToStart, acts, mayBeStopped),
   'counts every running replica in its metrics': ofEach(
     assertActiveBrokerMetric,
     elected,

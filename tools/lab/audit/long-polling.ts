@@ -18,10 +18,12 @@ const waitMs = 10_000;
 const readsUntilLate = 10;
 const readIntervalMs = 100;
 /**
- * How many wakeups in a row must be late for the check to fail. A pull that arrives at the same moment as the message
+ * How many wakeups must be late for the check to fail. A pull that arrives at the same moment as the message
  * can miss its wakeup, so a single miss does not count.
  */
 const tries = 3;
+/** How many wakeups in a row must be on time. The broker's periodic recheck can answer a single pull by chance. */
+const promptWakeups = 2;
 
 /** Checks that the master wakes a long-polling consumer as soon as a new message is readable. */
 export async function checkLongPollWakeup(
@@ -33,6 +35,7 @@ export async function checkLongPollWakeup(
   const queue = stats.find((stat) => stat.queue.queueId === queueId);
   if (queue === undefined) return createProbeResult('long-poll', false);
   const late: object[] = [];
+  let prompt = 0;
   for (let queueOffset = queue.maxOffset; late.length < tries; queueOffset++) {
     const place = {
       consumerGroup: readerGroups.longPoll,
@@ -56,8 +59,9 @@ export async function checkLongPollWakeup(
     const pause = () => Promise.race([waiting.catch(() => undefined), delay(readIntervalMs)]);
     for (let readable = 0; readable < readsUntilLate && !seen.isAnswered; await pause())
       if ((await read(0)).messages.length > 0) readable++;
-    if (seen.isAnswered) return createProbeResult('long-poll', true);
-    late.push({ address, queueId, queueOffset });
+    prompt = seen.isAnswered ? prompt + 1 : 0;
+    if (prompt === promptWakeups) return createProbeResult('long-poll', true);
+    if (!seen.isAnswered) late.push({ address, queueId, queueOffset });
     await waiting.catch(() => undefined);
   }
   return createProbeResult('long-poll', true, late);

@@ -94,7 +94,7 @@ export class FaultList {
     return this.#faults.some(({ server }) => server.role === 'controller');
   }
 
-  /** When the last broker fault began, or 0 if there was none. Sends are checked from this time on. */
+  /** When the last broker fault began, or 0 if there was none. */
   get lastMs(): number {
     return this.#brokers.at(-1)?.atMs ?? 0;
   }

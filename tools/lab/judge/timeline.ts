@@ -15,6 +15,7 @@ import { masterObservations, controllerRecordsOfGroup } from './history/master-t
 import { reusedBrokerIds } from './invariants/broker-ids.ts';
 import { wasStartedBetween } from './dropped-copies.ts';
 import type { TimelineReading } from './history/timeline-reading.ts';
+import { unexplainedRefusals } from './unexplained-refusals.ts';
 import { steadyPeriods } from './history/steady-periods.ts';
 
 export function judgeTimeline(reading: TimelineReading): Judgement {
@@ -46,6 +47,7 @@ export function judgeTimeline(reading: TimelineReading): Judgement {
       ...reusedBrokerIds(events, replicas, group, epochsSinceMs),
       ...rewoundOffsetViolations(handovers),
       ...(progress === undefined ? [] : missedObligationViolations(obligations, progress)),
+      ...unexplainedRefusals(reading),
     ],
     checked: [
       ...checksIfEvidence(masters.length + earlier.length > 0, 'one-master-per-epoch', 'master-epoch-monotone'),

@@ -9,6 +9,7 @@ import { findClosestWord } from '../../../reference-impl/config/nearest.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { type Settings, settingsSchema } from '../../base/input/settings-file.ts';
 import { escapeUnprintable } from '../../base/text/printable.ts';
+import { whyKeyIsAssigned } from './assigned-keys.ts';
 import { type Role, roles } from './role.ts';
 
 /**
@@ -93,7 +94,10 @@ export function assertValidSettings(role: Role, given: Settings): void {
 export function settingsSchemaOf(role: Role): typeof settingsSchema {
   return settingsSchema.superRefine((given, context) => {
     for (const [key, value] of Object.entries(given)) {
-      const message = whyKeyIsRefused(role, key) ?? checkValue(role, key, String(value));
+      const message =
+        whyKeyIsAssigned(role, stripCustomKeyPrefix(key)) ??
+        whyKeyIsRefused(role, key) ??
+        checkValue(role, key, String(value));
       if (message !== null) context.addIssue({ code: 'custom', path: [key], message });
     }
   });

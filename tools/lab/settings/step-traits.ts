@@ -19,7 +19,15 @@ export interface StepTraits extends StepRequirements {
   readonly settings?: Settings;
   /** The role whose configuration files receive `settings`. */
   readonly role?: Role;
+  /** True if only one process gets `settings`. They then override even those that the lab assigns. */
+  readonly isOfOneProcess?: true;
   readonly hasTraffic?: boolean;
+  /** True if the step starts the scenario's ordinary traffic in its own way, so that no earlier step may start it. */
+  readonly ownsTraffic?: true;
+  /** True if the step expects sends to fail, which a faulty slave can cause only if the master waits for it. */
+  readonly expectsFailedSends?: true;
+  /** True if the step changes the settings or permissions of running servers. */
+  readonly reconfigures?: true;
   readonly faults?: readonly FaultTrait[];
   /** The prerequisites that this step satisfies for later steps. The step's own text always counts as one of them. */
   readonly gives?: readonly string[];
@@ -156,6 +164,14 @@ export function wrongModeText({ modes, instead }: StepRequirements, mode: GroupM
   if (modes === undefined || modes.includes(mode)) return null;
   const remedy = instead === undefined ? 'Start such a group, or remove the step.' : `Write "${instead}".`;
   return `This step needs a group ${modesText(modes)}, but the scenario has one ${modeNames[mode]}. ${remedy}`;
+}
+
+export function unawaitedSlaveText(master: string, mode: GroupMode): string {
+  const remedy =
+    mode === 'fixed'
+      ? 'Use a SYNC_MASTER, and from release 5.0 on add "Given brokers with inSyncReplicas=2".'
+      : 'Add "Given brokers that wait for every in-sync replica".';
+  return `With these settings, ${master} waits for no slave, so it acknowledges sends. ${remedy}`;
 }
 
 export const lateSettingsText =

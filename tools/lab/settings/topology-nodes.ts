@@ -56,3 +56,8 @@ export interface Topology {
 export function hasOldRelease({ namesrvs, brokers }: Topology): boolean {
   return [...namesrvs, ...brokers].some(({ release }) => release === 'old');
 }
+
+export function onNewRelease(topology: Topology): Topology {
+  const renewed = <Node extends object>(node: Node) => ({ ...node, release: 'new' as const });
+  return { ...topology, namesrvs: topology.namesrvs.map(renewed), brokers: topology.brokers.map(renewed) };
+}

@@ -1,7 +1,11 @@
+import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import type { ConsumerProgress, Delivery, SendAttempt } from '../judge/history/ledger.ts';
 import type { TrafficTimes } from '../judge/history/timeline-reading.ts';
 
-type Send = Pick<SendAttempt, 'topic' | 'brokerName' | 'sentMs' | 'outcome'> & { readonly queueId?: number | null };
+type Send = Pick<SendAttempt, 'topic' | 'brokerName' | 'sentMs' | 'outcome'> & {
+  readonly queueId?: number | null;
+  readonly code?: number | null;
+};
 
 /**
  * The sends, deliveries and offsets of some clients so far. Every kind of traffic reports them in this form to the
@@ -15,6 +19,8 @@ export interface TrafficActivity {
   readonly consumed: readonly string[];
   /** The topics to which messages are currently being sent. */
   readonly sending: readonly string[];
+  /** When a NameServer had no route for the clients' topic. Running clients keep their last route, and notice nothing. */
+  readonly unroutedMs?: readonly number[];
 }
 
 /**
@@ -23,7 +29,7 @@ export interface TrafficActivity {
  * @param others the names of the cluster's other broker groups, whose rows are ignored
  */
 export function topicFlowsSince(
-  { sends, deliveries, consumed }: TrafficActivity,
+  { sends, deliveries, consumed, unroutedMs = [] }: TrafficActivity,
   others: ReadonlySet<string>,
   sinceMs: number,
 ): TrafficTimes[] {
@@ -40,10 +46,13 @@ export function topicFlowsSince(
       outcome === 'SEND_OK' ? 'acknowledged' : 'failed',
     );
     if (acknowledged === undefined) return [];
+    const refused = failed?.filter(isRefusedWithoutLoad) ?? [];
     const flow: TrafficTimes = {
       topic,
       acknowledgedMs: recent(acknowledged.map(({ sentMs }) => sentMs)),
       failedMs: recent(failed?.map(({ sentMs }) => sentMs)),
+      beganMs: topicSends[0]!.sentMs,
+      refusedMs: recent([...refused.map(({ sentMs }) => sentMs), ...unroutedMs]),
       deliveredMs: consumed.includes(topic) ? recent(delivered.get(topic)?.map(({ readMs }) => readMs)) : undefined,
     };
     const ofQueues = refusingQueues(acknowledged, failed ?? []).map(({ queueId, acknowledgedMs, failedMs }) => ({
@@ -54,6 +63,8 @@ export function topicFlowsSince(
     return [flow].concat(ofQueues);
   });
 }
+
+const isRefusedWithoutLoad = ({ outcome, code }: Send) => outcome === 'refused' && code !== ResponseCode.SYSTEM_BUSY;
 
 /**
  * Returns the queues whose sends failed during a second in which their topic accepted other sends. The flow of the

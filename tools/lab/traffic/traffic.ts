@@ -26,6 +26,7 @@ import { describeKeys, describeSends } from './descriptions.ts';
 import { FilterReader } from './filter-reader.ts';
 import { ConsumerQueueLocks } from './queue-locks.ts';
 import { createLedger, type Ledger } from './ledger-files.ts';
+import { type BackgroundLoop, startLoop } from './loops.ts';
 import { SlaveReader } from './slave-reader.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { TrafficActivity } from './activity.ts';
@@ -51,6 +52,8 @@ export interface TrafficOptions {
   readonly isMixed?: boolean;
   /** True if the brokers support property filters. Mixed traffic then includes a consumer with such a filter. */
   readonly hasPropertyFilter?: boolean;
+  /** Asks whether every NameServer has the topic's route. */
+  readonly isRouted?: () => Promise<boolean>;
 }
 
 export interface ProducerPace {
@@ -71,6 +74,7 @@ const defaultPace: ProducerPace = { rate: 40, window: 16, pollNameServerInterval
  * few are replicated.
  */
 const inFlightMs = 2;
+const routePollMs = 1_000;
 const readerName = 'reader';
 export const readerConsumerGroup = consumerGroupName(readerName);
 
@@ -106,6 +110,8 @@ export class Traffic implements AsyncDisposable {
    */
   readonly #clientNames = new Map<string, string>();
   #consumedUntilMs = Infinity;
+  readonly #unroutedMs: number[] = [];
+  readonly #routeWatch: BackgroundLoop;
 
   private constructor(options: TrafficOptions, ledger: Ledger, consumer: BackgroundConsumer) {
     this.topic = options.topic;
@@ -124,6 +130,14 @@ export class Traffic implements AsyncDisposable {
       await Promise.all(readers.map((reader) => reader.read(broker)));
     };
     this.#visits = isMixed ? startVisitingBrokers(client('new'), topic, visit) : null;
+    this.#routeWatch = startLoop(routePollMs, async (pause) => {
+      await pause();
+      // A NameServer that does not answer has a fault, and says nothing about the route.
+      void options.isRouted?.().then(
+        (isRouted) => isRouted || this.#unroutedMs.push(Date.now()),
+        () => undefined,
+      );
+    });
   }
 
   /** Starts the consumer; producers begin with `startProducing`. */
@@ -180,6 +194,7 @@ export class Traffic implements AsyncDisposable {
       offsets,
       consumed: isConsumed ? [this.topic] : [],
       sending: this.#producers.length > 0 ? [this.topic] : [],
+      unroutedMs: this.#unroutedMs,
     };
   }
 
@@ -323,7 +338,7 @@ export class Traffic implements AsyncDisposable {
   async stop(): Promise<void> {
     await Promise.all([this.stopProducing(), ...this.#everStarted.map((producer) => producer.stop())]);
     if (this.#consumedUntilMs !== Infinity) return;
-    await Promise.all([this.#consumer.stop(), this.#visits?.stop()]);
+    await Promise.all([this.#consumer.stop(), this.#visits?.stop(), this.#routeWatch.stop()]);
     this.#consumedUntilMs = Date.now();
   }
 

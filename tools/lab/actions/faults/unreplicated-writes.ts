@@ -13,6 +13,8 @@ import { injectFault } from './faults.ts';
  */
 export const unreplicatedWritesStep = 'the master writes 16 KiB';
 
+const partBytes = 16 * 1024;
+
 /** Tracks messages that only the master has, and their truncation after a failover. */
 export class UnreplicatedWrites {
   readonly #trial: Trial;
@@ -27,17 +29,19 @@ export class UnreplicatedWrites {
     if (this.#trial.uncheckedSources.length === 0) this.#trial.traffic.assertProducing();
     const master = await this.#trial.master();
     const look = async () => (await fetchEpochHistories(this.#trial, [master]))[0]!;
-    const { maxOffset: from } = await look();
-    const hasGrown = ({ maxOffset }: ReplicaHistory) => maxOffset >= from + bytes;
-    this.#note(
-      await until(
+    let seen = await look();
+    // The lab's own traffic sets the pace, so the deadline applies to each part, and not to the whole.
+    for (const end = seen.maxOffset + bytes; seen.maxOffset < end; ) {
+      const from = seen.maxOffset;
+      seen = await until(
         `the log of ${master.name} grows`,
         look,
-        hasGrown,
+        ({ maxOffset }) => maxOffset >= Math.min(end, from + partBytes),
         this.#trial.within('online'),
         ({ maxOffset }) => `it grew by ${maxOffset - from} bytes`,
-      ),
-    );
+      );
+    }
+    this.#note(seen);
   }
 
   async awaitMasterAhead(): Promise<void> {

@@ -53,6 +53,7 @@ export function watchedGroup(trial: Trial): WatchedGroup {
     failoverMs: trial.isElected && trial.controllers.length === 0 ? undefined : recoveryTimeLimitMs(trial),
     epochsSinceMs,
     permittedSinceMs: trial.permittedSinceMs,
+    reconfiguredMs: cluster.reconfiguredMs,
     expiredBelow: trial.with(LogExpiry).expiredBelow,
   };
 }

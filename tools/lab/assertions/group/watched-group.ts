@@ -69,6 +69,7 @@ export interface WatchedGroup {
    * required before it.
    */
   readonly permittedSinceMs?: number;
+  readonly reconfiguredMs?: number;
   /** The group's brokers may have deleted the log files below this offset. */
   readonly expiredBelow?: number;
 }
@@ -163,6 +164,7 @@ function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 
   return {
     progress: {
       sinceMs,
+      reconfiguredMs: group.reconfiguredMs,
       deadlineMs: progressDeadlineMs(group),
       rejoinMs: Math.max(deadlines.online, progressDeadlineMs(group)),
       stretch: starvationMonitor.stretchIn(Math.max(sinceMs, observer.history[0]?.atMs ?? 0), Date.now()),

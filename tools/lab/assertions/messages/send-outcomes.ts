@@ -16,11 +16,8 @@ import { tableCopyDeadline } from '../replication/replica-logs.ts';
 /** Tolerance for rounding: client and broker each measure in whole ms, with separate clocks. */
 const roundingMs = 5;
 
-/**
- * Returns the send attempts made after `sinceMs`, which defaults to the last broker fault, in the order of their
- * responses.
- */
-function sendAttemptsSince({ traffic, faults }: Trial, sinceMs = faults.lastMs): SendAttempt[] {
+/** Returns the send attempts made after `sinceMs`, by default after the last action, in the order of their responses. */
+function sendAttemptsSince({ traffic, lastAction }: Trial, sinceMs = lastAction.endedMs): SendAttempt[] {
   return sentAfterFault(traffic.ledger.attempts, sinceMs);
 }
 
@@ -91,7 +88,7 @@ export async function assertSendsRefused(trial: Trial, code: number, text: strin
       { isLate: true },
     );
   const first = sendAttemptsSince(trial).find((row) => row.outcome === 'refused')!;
-  const afterMs = first.answeredMs - trial.faults.lastMs;
+  const afterMs = first.answeredMs - trial.lastAction.beganMs;
   trial.observe('refuses', afterMs, `the first send was refused after ${afterMs} ms: ${first.remark}`);
 }
 
@@ -262,7 +259,8 @@ export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedSe
 }
 
 export async function assertDelivered(trial: Trial, outcome: OutcomeKind): Promise<void> {
-  const wanted = sendAttemptsSince(trial).filter((row) => row.outcome === outcome);
+  // The step's text refers to earlier sends, which later actions may have made deliverable.
+  const wanted = sendAttemptsSince(trial, trial.faults.lastMs).filter((row) => row.outcome === outcome);
   if (wanted.length === 0) throw new ConditionFailure(`No send ended with ${outcome}.`, { isLate: true });
   const missing = () => {
     const seen = new Set(trial.traffic.ledger.deliveries.map(({ key }) => key));

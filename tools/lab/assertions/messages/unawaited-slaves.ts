@@ -1,6 +1,7 @@
 import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
 import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { OutcomeKind } from '../../judge/history/ledger.ts';
+import { unawaitedSlaveText } from '../../settings/step-traits.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { groupDurabilitySettings } from './durability.ts';
 
@@ -15,11 +16,7 @@ export async function runCheckNeedingSyncSlave(trial: Trial, check: () => Promis
     const master = trial.cluster.observer.lastListed(trial.group);
     if (!(thrown instanceof ConditionFailure) || master === null) throw thrown;
     if (!hasOnlyFaultySlaves(trial, master) || awaitsSlave(trial, master)) throw thrown;
-    const remedy =
-      trial.mode === 'fixed'
-        ? 'Use a SYNC_MASTER, and from release 5.0 on add "Given brokers with inSyncReplicas=2".'
-        : 'Add "Given brokers that wait for every in-sync replica".';
-    throw new ScenarioError(`With these settings, ${master} waits for no slave, so it acknowledges sends. ${remedy}`);
+    throw new ScenarioError(unawaitedSlaveText(master, trial.mode));
   }
 }
 
@@ -32,9 +29,13 @@ export async function runSendOutcomeCheck(
   outcome: OutcomeKind,
   check: (trial: Trial, outcome: OutcomeKind) => Promise<unknown>,
 ): Promise<void> {
-  const isOfSlave = outcome === 'FLUSH_SLAVE_TIMEOUT' || outcome === 'SLAVE_NOT_AVAILABLE';
-  await (isOfSlave ? runCheckNeedingSyncSlave(trial, () => check(trial, outcome)) : check(trial, outcome));
+  await (isOutcomeOfSlave(outcome)
+    ? runCheckNeedingSyncSlave(trial, () => check(trial, outcome))
+    : check(trial, outcome));
 }
+
+export const isOutcomeOfSlave = (outcome: string): boolean =>
+  outcome === 'FLUSH_SLAVE_TIMEOUT' || outcome === 'SLAVE_NOT_AVAILABLE';
 
 function hasOnlyFaultySlaves({ faults, replicas }: Trial, master: string): boolean {
   return faults.open.length > 0 && faults.open.every((server) => replicas.includes(server) && server.name !== master);

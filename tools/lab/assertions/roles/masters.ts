@@ -26,15 +26,15 @@ export async function awaitListedAsMaster(trial: Trial, server: PlannedServer): 
 }
 
 /**
- * Asserts that the NameServers keep listing this broker as master. The check also covers the time since the latest
- * fault, because a gap in the routes can open and close during a long step, such as a clean stop.
+ * Asserts that the NameServers keep listing this broker as master. The check also covers the time since the last
+ * action began, because a gap in the routes can open and close during a long step, such as a clean stop.
  */
 export async function assertStaysListedAsMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as master', [server]).throughout(
     `the NameServers list ${server.name} as master`,
     { ...trial.within('quiet'), id: 'master-still-listed' },
   );
-  const gap = firstMasterUnlisting(trial.cluster.observer.history, server.name, trial.faults.lastMs);
+  const gap = firstMasterUnlisting(trial.cluster.observer.history, server.name, trial.lastAction.beganMs);
   if (gap !== undefined)
     throw new ConditionFailure(`${gap.namesrv} listed ${gap.master ?? 'nobody'} as master for a while.`, {
       id: 'master-still-listed',

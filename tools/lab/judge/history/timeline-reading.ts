@@ -30,6 +30,10 @@ export interface TrafficTimes {
   readonly topic: string;
   readonly acknowledgedMs: readonly number[];
   readonly failedMs: readonly number[];
+  /** The time of the first send, even if that was before `sinceMs`. */
+  readonly beganMs?: number;
+  /** When a send was refused for another reason than load, or a NameServer lacked the topic's route. */
+  readonly refusedMs?: readonly number[];
   /**
    * The times of the deliveries. Absent if no consumer ran throughout, or if brokers hold the topic's messages back.
    */
@@ -39,6 +43,8 @@ export interface TrafficTimes {
 export interface ProgressEvidence {
   /** No progress is required before this time. */
   readonly sinceMs: number;
+  /** When an operator first changed the settings of a running server, which may make it refuse sends. */
+  readonly reconfiguredMs?: number;
   /** How long a failover may take, and how long writes or deliveries may stop. */
   readonly deadlineMs: number;
   /** How long a healthy replica may stay outside the SyncStateSet. */

@@ -15,6 +15,7 @@ export interface DescribedScenario extends DefinedScenario {
   readonly traits: readonly PlacedStep[];
   /** The scenario's cluster topology. Undefined if no step names a topology, or if it cannot be read. */
   readonly topology: Topology | undefined;
+  readonly profile: Profile;
   /**
    * A hash of the steps with their tables, the files that they name, and the profile. Titles, line numbers and comments
    * are excluded.
@@ -47,7 +48,7 @@ export function describeScenarios(
     );
     const tags = scenario.tags.filter((tag) => decidingTag.test(tag));
     const hash = hashOf([JSON.stringify([steps, tags, topology, named.filter(Boolean), profile])]).slice(0, 12);
-    return { ...scenario, traits: scenarioTraits, topology, hash };
+    return { ...scenario, traits: scenarioTraits, topology, profile, hash };
   });
 }
 

@@ -21,7 +21,7 @@ export function misplacedStepErrors(scenarios: readonly DescribedScenario[]): st
   };
   const checked = scenarios.filter(({ tags }) => !tags.includes(asFarAsPossibleTag));
   const texts = checked.flatMap((scenario) =>
-    findMisplacedSteps(scenario.traits, topologyOf(scenario)).map(({ step, text }) =>
+    findMisplacedSteps(scenario.traits, topologyOf(scenario), scenario.profile.keys.broker).map(({ step, text }) =>
       stepErrorText(scenario, step, text),
     ),
   );

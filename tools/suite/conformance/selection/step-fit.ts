@@ -1,11 +1,14 @@
 // Goes through a scenario's steps in order, and finds those that cannot work at their position. A step is allowed if
 // that cannot be determined.
 import type { Settings } from '../../../base/input/settings-file.ts';
+import { whyOwnSettingIsReplaced, whySettingIsReplaced } from '../../../lab/settings/assigned-keys.ts';
 import { placedProcesses } from '../../../lab/settings/placement.ts';
 import type { Role } from '../../../lab/settings/role.ts';
 import {
   trafficPrerequisites,
   lateSettingsText,
+  prerequisites,
+  unawaitedSlaveText,
   type ServerCounts,
   settingPrerequisite,
   type StepRequirements,
@@ -36,6 +39,7 @@ interface Situation {
   readonly start: PlacedStep | undefined;
   /** The scenario's topology. It is set even for the steps that come before the cluster starts. */
   readonly topology: Topology | undefined;
+  readonly earlier: readonly PlacedStep[];
   readonly given: ReadonlySet<string>;
   readonly endedBy: ReadonlyMap<string, PlacedStep>;
 }
@@ -47,15 +51,20 @@ export function startsCluster({ topology, clusterFiles, plan }: StepTraits): boo
 /**
  * Returns the steps that cannot work at their position in the scenario.
  * @param topology undefined if the scenario starts no cluster, or if its topology cannot be read
+ * @param ofProfile the brokers' settings in the run's profile
  */
-export function findMisplacedSteps(steps: readonly PlacedStep[], topology: Topology | undefined): MisplacedStep[] {
-  const given = new Set(topology === undefined ? [] : settingsIn(topology));
+export function findMisplacedSteps(
+  steps: readonly PlacedStep[],
+  topology: Topology | undefined,
+  ofProfile: Settings = {},
+): MisplacedStep[] {
+  const given = new Set([...settingPrerequisites('broker', ofProfile), ...(topology ? settingsIn(topology) : [])]);
   const endedBy = new Map<string, PlacedStep>();
   const misfits: MisplacedStep[] = [];
   let start: PlacedStep | undefined;
-  for (const step of steps) {
+  for (const [i, step] of steps.entries()) {
     if (step.isUndefined) break;
-    const text = whyMisfit(step, { start, topology, given, endedBy });
+    const text = whyMisfit(step, { start, topology, earlier: steps.slice(0, i), given, endedBy });
     if (text !== null) misfits.push({ step, text });
     // Stop at a step that lacks a running cluster, because every later step would be reported for the same reason.
     if (text !== null && start === undefined && step.place === undefined) break;
@@ -73,10 +82,34 @@ function whyMisfit(step: PlacedStep, situation: Situation): string | null {
   const reasons = [
     step.mistake ?? null,
     wrongPlace(step, situation),
+    replacedSetting(step, situation),
+    step.ownsTraffic && situation.given.has(prerequisites.traffic) ? secondTrafficText : null,
+    step.expectsFailedSends ? unawaitedSlave(situation) : null,
     unmetRequirement(step, situation),
     ...step.whos.flatMap((who) => [wrongSubject(who, step.subjects), unmetBySubject(who, situation)]),
   ];
   return reasons.find((reason) => reason !== null) ?? null;
+}
+
+function replacedSetting(step: PlacedStep, { topology }: Situation): string | null {
+  if (topology !== undefined && step.topology !== undefined) return whyOwnSettingIsReplaced(topology);
+  const { role, settings = {}, isOfOneProcess } = step;
+  return role === undefined || isOfOneProcess ? null : whySettingIsReplaced(role, settings, topology);
+}
+
+const secondTrafficText =
+  'This step starts the traffic, but an earlier step has started it. Remove ", with traffic" there.';
+
+/** The settings with which a master of release 5 can wait for a slave, whatever their values. */
+const waitingSettings = /^brokers with (allAckInSyncStateSet|inSyncReplicas|minInSyncReplicas)=/;
+
+function unawaitedSlave({ topology, given, earlier }: Situation): string | null {
+  const group = topology?.brokers[0];
+  if (group === undefined || group.release === 'old' || group.roles === 'dledger') return null;
+  const faults = earlier.flatMap((step) => step.faults ?? []);
+  const hasOtherCause = faults.some(({ on }) => on !== 'slave') || earlier.some(({ reconfigures }) => reconfigures);
+  if (faults.length === 0 || hasOtherCause || [...given].some((text) => waitingSettings.test(text))) return null;
+  return unawaitedSlaveText('the master', group.roles);
 }
 
 function wrongPlace(step: PlacedStep, { start }: Situation): string | null {

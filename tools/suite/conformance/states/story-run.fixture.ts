@@ -141,7 +141,10 @@ export class StoryRun implements AsyncDisposable {
   }
 
   async #tryCell(expected: Expectation, who: string, state: string, says: RegExp | undefined): Promise<void> {
-    const thrown = await assertState(this.#world.trial, who, state).catch((error: unknown) => error as Error);
+    const thrown = await assertState(this.#world.trial, who, state).then(
+      () => undefined,
+      (error: unknown) => error as Error,
+    );
     const verdict = thrown === undefined ? 'pass' : verdictOfError({ type: thrown.name, message: thrown.message });
     const cell = `"${who} ${state}" ${expected}`;
     if (verdict !== (await this.#rightVerdict(expected, who, state)))
