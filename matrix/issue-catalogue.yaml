@@ -11,6 +11,7 @@ dledger-queues-differ-after-crash: 2
 dledger-queues-keep-truncated-entries: 2
 dledger-queues-not-rebuilt-after-crash: 2
 dledger-store-pool-refuses-sends: 2
+dledger-store-times-out-of-order: 4
 dledger-timer-messages-skipped: 2
 epoch-file-not-flushed: 2
 expired-first-message-garbles-pull: 2
@@ -31,6 +32,7 @@ rocksdb-timers-dropped: 2
 role-change-before-registration: 2
 shorter-log-leads: 2
 slave-follows-foreign-master: 3
+slave-keeps-truncated-epochs: 4
 split-handshake-loses-slave-id: 2
 timer-checkpoint-ahead-of-timer-log: 2
 timer-slot-outlives-its-entries: 2

@@ -7,8 +7,8 @@ import { assertNothingLost } from '../tools/lab/assertions/messages/acknowledged
 import { afterMessages, stopsProducers, whileProducing } from './support/after.ts';
 import { allOf } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
-import { GroupTimelineCheck } from '../tools/lab/assertions/group/group-check.ts';
 import { lastingFaultsStep } from '../tools/lab/actions/faults/recovery-check.ts';
+import { TimelineCheck } from '../tools/lab/assertions/group/timeline-check.ts';
 
 When('the scenario waits until {event}', async function (this: SwitchlabWorld, event: string) {
   await awaitEvent(this.trial, event, this.previousStepMs);
@@ -23,7 +23,7 @@ When(
 );
 
 When(lastingFaultsStep, async function (this: SwitchlabWorld) {
-  await this.trial.with(GroupTimelineCheck).outlastFaults();
+  await this.trial.with(TimelineCheck).outlastFaults();
 });
 
 Then('the cluster recovers once all faults are cleared', async function (this: SwitchlabWorld) {

@@ -122,7 +122,8 @@ async function deliveringServers(world: SwitchlabWorld, who: string) {
   const { cluster, replicas } = world.trial;
   const servers = await resolveRunningServers(world.trial, who);
   const forwards = replicas.some((replica) => isSettingTrue(cluster.configOf(replica).enableRemoteEscape));
-  if (forwards && servers.some((server) => !replicas.includes(server))) await world.assertSupported(['@remote-escape']);
+  if (forwards && servers.some((server) => !world.trial.isReplica(server)))
+    await world.assertSupported(['@remote-escape']);
   return servers;
 }
 

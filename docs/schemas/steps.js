@@ -222,6 +222,7 @@ Then(`{who} has overwritten what it alone stored`); // after: the master is sent
 Then(`{who} leave(s) the SyncStateSet {int} ms later`); // after: a fault of a broker
 Then(`{who} refuses sends {int} ms later`); // after: an operator elects a slave
 Then(`{who} run(s) the {party}`);
+Then(`{who} {state}, and that stays true{period}`);
 Then(`{who} {state}`);
 When(`a broker id {idRequest}`);
 When(`a consumer group of a light message queue commits an offset`); // after: brokers with enableLmq=true

@@ -31,6 +31,9 @@ shows:
   - log: 'recover from this mapped file \S+/0*[1-9]\d*\n(?![^]*last shutdown)(?<!logic queue order maybe wrong[^]*)(?:(?!.*recover physics file end).*\n)*?.*logic queue order maybe wrong.* Diff: [1-9]'
     failure:
       - { kind: violation, check: [replica-queues], id: [gap], fields: { after: '(?!.*(queues|log) (missing|older)).*power-loss.*' } }
+  - in: search
+    failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: [The power loss reverts \S+/consumequeue/]
 sometimes: true
 note: >-
   One power loss cost 490 messages in a run on 5.3.3 with log files of 1 MiB, all of them at least 16 s old. The faster a broker fills its
@@ -38,6 +41,3 @@ note: >-
   which shortens the window. The failovers recorded in 2026 ignored that, and overstate the frequency.
 audit:
   leavesDamage: true
-signs:
-  - failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: [The power loss reverts \S+/consumequeue/]

@@ -26,8 +26,7 @@ shows:
       - { kind: violation, check: [group-progress], undisturbed: true }
       - { kind: timeout, id: [slaves-have-offsets] }
       - { kind: assertion, id: [offset-reset-kept] }
-audit:
-  findings:
-    - check: [operator-changes]
-      fields: { role: 'slave|new master', entry: offset, seen: '\d+' }
-      log: 'SyncConsumerOffset Exception'
+  - in: audit
+    log: 'SyncConsumerOffset Exception'
+    failure:
+      - { check: [operator-changes], fields: { role: 'slave|new master', entry: offset, seen: '\d+' } }

@@ -18,8 +18,9 @@ cause: >-
   A member acknowledges an entry before it is flushed.
 references: [https://github.com/openmessaging/dledger]
 note: Found in the source; no scenario reproduces it on a release. DLedger 0.3.1 and 0.3.2 were checked.
-signs:
-  - failure: [{ check: [recovery, replica-log, contents, replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['The power loss reverts (controller|namesrv)\S+/(data|index)/']
+shows:
+  - in: search
+    failure: [{ check: [recovery, replica-log, contents, replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['The power loss reverts (controller|namesrv)\S+/(data|index)/']
     checksBack: 1
     loses: { traits: [tail] }

@@ -15,8 +15,8 @@ references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/s
 note: >-
   5.5.0 copies no offsets at all. On that release, it was observed on a former master, which was killed before it had flushed the
   deletion and kept the offsets as a slave.
-audit:
-  findings:
-    # This occurs only if a slave copies the offsets, or a master flushes them, between the creation and the deletion of the group.
-    - check: [operator-changes]
-      fields: { role: 'slave|new master', entry: deleted, seen: 'none, offset=[67]' }
+shows:
+  # This occurs only if a slave copies the offsets, or a master flushes them, between the creation and the deletion of the group.
+  - in: audit
+    failure:
+      - { check: [operator-changes], fields: { role: 'slave|new master', entry: deleted, seen: 'none, offset=[67]' } }

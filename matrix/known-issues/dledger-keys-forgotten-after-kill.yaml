@@ -19,8 +19,7 @@ shows:
   - log: 'enableDLegerCommitLog=true[^]*delete file\S* \S+/index/\d+ OK'
     failure:
       - { kind: violation, check: [index], id: [key-lookup] }
-audit:
-  findings:
-    - check: [index]
-      id: [key-lookup]
-      log: 'enableDLegerCommitLog=true[^]*delete file\S* \S+/index/\d+ OK'
+  - in: audit
+    log: 'enableDLegerCommitLog=true[^]*delete file\S* \S+/index/\d+ OK'
+    failure:
+      - { check: [index], id: [key-lookup] }

@@ -24,7 +24,7 @@ shows:
   - log: 'NumberFormatException[^]{0,400}CheckpointFile\.read[^]{0,400}EpochFileCache'
     failure:
       - { kind: process-exit, fields: { process: 'broker-.*' } }
-signs:
-  - failure: [{ check: [recovery], id: [exit] }]
-    log: ['NumberFormatException[^]{0,900}CheckpointFile\.read']
+  - in: search
+    failure: [{ check: [recovery], id: [exit] }]
+    logs: ['NumberFormatException[^]{0,900}CheckpointFile\.read']
     ofDamaged: true

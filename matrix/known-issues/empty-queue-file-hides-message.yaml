@@ -37,14 +37,15 @@ shows:
   - log: 'recover current consume queue over \S+/(WorkloadQuiet)/(\d+)/0+ 0\n[^]*Build consume queue repeatedly.* Topic: \1 QID: \2 Diff: -20\b'
     failure:
       - { kind: violation, check: [replica-queues], id: [gap], fields: { topics: WorkloadQuiet, after: '.*power-loss.*' } }
+  # After a power loss, recovery finds no entry in the last file of a queue.
+  - in: search
+    failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['The power loss reverts (\S+/consumequeue/Workload\w+/\d+/0*(\d+))\n[^]*?recover current consume queue over \1 \2\n']
+  - in: search
+    failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['recover current consume queue over \S+/([^/\s]+)/(\d+)/0*(\d+) \3\n[^]*Build +consume queue repeatedly.* Topic: \1 QID: \2 ']
 note: >-
   The range covers controller mode only. The other modes have the same code, and so has 4.9.7. RocksDB queues have no such files.
   Until the queue has dropped an entry, the log does not prove this cause, and the lab reports a gap at offset 0 as unexplained.
 audit:
   leavesDamage: true
-signs:
-  # After a power loss, recovery finds no entry in the last file of a queue.
-  - failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['The power loss reverts (\S+/consumequeue/Workload\w+/\d+/0*(\d+))\n[^]*?recover current consume queue over \1 \2\n']
-  - failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['recover current consume queue over \S+/([^/\s]+)/(\d+)/0*(\d+) \3\n[^]*Build +consume queue repeatedly.* Topic: \1 QID: \2 ']

@@ -37,15 +37,16 @@ shows:
   - log: 'delete file\[REF:0\] \S+/commitlog/'
     failure:
       - { kind: violation, check: [replica-queues], id: [restarted] }
+  - in: search
+    failure: [{ check: [replica-queues], id: [restarted] }]
+    logs: ['delete file\[REF:0\] \S+/commitlog/']
+  - in: search
+    failure: [{ check: [replica-queues], fields: { topics: WorkloadQuiet } }, { check: [order-within-queue, one-value-per-place, no-skip, no-acknowledged-loss] }]
+    logs: ['Restarts with .*(queues|log) missing', 'delete file\[REF:0\] \S+/commitlog/\d+ OK, W:[1-9]']
+    loses: { traits: [in-log], atMost: 10 }
 note: >-
   It needs a queue without a message in the log that the replica copies: by default, none for 72 hours. By the source, syncFromLastFile and
   forced cleaning of a full disk have the same effect. The scenario lost nothing without the expiry, or with one message before the election
   (one run each). A fix needs a new step, in which a slave asks for the ends of the master's queues before it can be elected.
 audit:
   leavesDamage: true
-signs:
-  - failure: [{ check: [replica-queues], id: [restarted] }]
-    log: ['delete file\[REF:0\] \S+/commitlog/']
-  - failure: [{ check: [replica-queues], fields: { topics: WorkloadQuiet } }, { check: [order-within-queue, one-value-per-place, no-skip, no-acknowledged-loss] }]
-    log: ['Restarts with .*(queues|log) missing', 'delete file\[REF:0\] \S+/commitlog/\d+ OK, W:[1-9]']
-    loses: { traits: [in-log], atMost: 10 }

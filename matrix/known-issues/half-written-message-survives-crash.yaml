@@ -55,15 +55,16 @@ shows:
     failure:
       - { kind: violation, check: [contents], id: [keys-missing] }
       - { kind: violation, check: [nothing-invented], fields: { key: '(null with body .*)?' } }
+  - in: search
+    failure: [{ check: [replica-log], id: [differs] }, { check: [contents] }]
+    logs: [The log ends within a message]
+    checksBack: 1
+  # As master, that replica cannot deliver the message, and a timer message blocks all later ones.
+  - in: search
+    failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['The log ends within a message[^]*Begin to change to master']
 requirement: CTL-REG-26
 note: >-
   From 5.2.0 on, enabledAppendPropCRC=true with forceVerifyPropCRC=true checks whole messages (according to the source; not tested).
   Never set forceVerifyPropCRC on a store with older messages, because recovery truncates the log at the first message without that
   checksum.
-signs:
-  - failure: [{ check: [replica-log], id: [differs] }, { check: [contents] }]
-    log: [The log ends within a message]
-    checksBack: 1
-  # As master, that replica cannot deliver the message, and a timer message blocks all later ones.
-  - failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['The log ends within a message[^]*Begin to change to master']

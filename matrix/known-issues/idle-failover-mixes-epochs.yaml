@@ -55,11 +55,6 @@ shows:
     failure:
       - { kind: violation, check: [one-master-per-epoch] }
     sometimes: true
-  - scenarios: [truncate-into-common-epoch, truncate-overlapping-epochs]
-    steps: [all replicas have the same epochs and the same log]
-    failure:
-      - { kind: timeout, id: [replica-logs-equal] }
-    sometimes: true
   - log: 'startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=\d+, startOffset=\1,'
     failure:
       - { kind: violation, check: [one-master-per-epoch] }
@@ -70,21 +65,21 @@ shows:
       # The same failure in older results.
       - { kind: assertion, id: [replica-log-bytes] }
     sometimes: true
-note: >-
-  From 5.4.0 on, lists can differ for a second reason: a slave that truncates its log no longer removes the
-  epochs after that point, because it compares them with the end of the log after the truncation. That was observed on 5.5.0.
-signs:
   # A new master could not record its epoch, because the last one was empty.
-  - failure: [{ check: [replica-log], id: [differs, extra] }]
-    log: &unrecorded ['(?<!HAClient) - The appending .*\{epoch=(\d+), startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,']
-  - failure: [{ check: [recovery, replica-log, contents, replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: *unrecorded
+  - in: search
+    failure: [{ check: [replica-log], id: [differs, extra] }]
+    logs: &unrecorded ['(?<!HAClient) - The appending .*\{epoch=(\d+), startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,']
+  - in: search
+    failure: [{ check: [recovery, replica-log, contents, replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: *unrecorded
     checksBack: 1
     loses: { traits: [tail] }
-  - failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: *unrecorded
+  - in: search
+    failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: *unrecorded
     checksBack: 1
   # As on real processes, that master then reports its predecessor's epoch.
-  - failure: [{ check: [one-master-per-epoch] }]
-    log: *unrecorded
+  - in: search
+    failure: [{ check: [one-master-per-epoch] }]
+    logs: *unrecorded
     checksBack: 1

@@ -30,9 +30,8 @@ shows:
   - log: 'delete file\S* \S+/index/\d+ OK'
     failure:
       - { kind: violation, check: [index], id: [key-lookup] }
+  - in: audit
+    log: 'delete file\S* \S+/index/\d+ OK'
+    failure:
+      - { check: [index], id: [key-lookup] }
 note: The scenario shows it on 5.1.0 and 5.3.3. On 5.5.0 the scenario can pass, but the keys were missing after a campaign and after all brokers were killed.
-audit:
-  findings:
-    - check: [index]
-      id: [key-lookup]
-      log: 'delete file\S* \S+/index/\d+ OK'

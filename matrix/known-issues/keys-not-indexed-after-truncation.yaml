@@ -20,8 +20,7 @@ shows:
   - log: 'reset reput from offset to'
     failure:
       - { kind: violation, check: [index], id: [key-lookup] }
-audit:
-  findings:
-    - check: [index]
-      id: [key-lookup]
-      log: 'reset reput from offset to'
+  - in: audit
+    log: 'reset reput from offset to'
+    failure:
+      - { check: [index], id: [key-lookup] }

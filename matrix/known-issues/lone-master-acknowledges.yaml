@@ -95,6 +95,15 @@ shows:
       - { kind: timeout, id: [old-master-withholds-acknowledgement] }
       - { kind: lapse, id: [site-cannot-write] }
       - { kind: assertion, id: [old-master-acknowledges-nothing] }
+  # The period begins when the master drops a slave whose connection has closed, and ends when the controllers have agreed.
+  - in: search
+    failure: [{ check: [no-acknowledged-loss, timer-delivered, committed-delivered] }]
+    logs: [Notify the syncStateSet has been changed]
+    loses:
+      traits: [successor-in-sync]
+      acknowledged:
+        from: 'Notify the syncStateSet has been changed into(?<!has caught up.*\n.*) \[(?:\d+\]|(?![\d, ]*\b{successor}\b))'
+        to: 'SyncStateSet changed from|Change ha to slave success|Begin to change to master|$'
 audit:
   avoids: [disconnected-master, writes-during-shutdown]
 note: >-
@@ -103,12 +112,3 @@ note: >-
   5.5.1 lost 16 messages and 2 delayed ones, and none with the fix (one run each).
 # The logs of a loss in rollback-of-plan/controllers-out-of-nameservers show that sequence, after heartbeats-skip-returning-controller.
 # That result is published as unexplained, because it does not record which broker lost the messages.
-signs:
-  # The period begins when the master drops a slave whose connection has closed, and ends when the controllers have agreed.
-  - failure: [{ check: [no-acknowledged-loss, timer-delivered, committed-delivered] }]
-    log: [Notify the syncStateSet has been changed]
-    loses:
-      traits: [successor-in-sync]
-      acknowledged:
-        from: 'Notify the syncStateSet has been changed into(?<!has caught up.*\n.*) \[(?:\d+\]|(?![\d, ]*\b{successor}\b))'
-        to: 'SyncStateSet changed from|Change ha to slave success|Begin to change to master|$'

@@ -33,8 +33,8 @@ shows:
   - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+\], newSyncStateSet:\[\d+, '
     failure:
       - { kind: violation, check: [given-out-stays, one-value-per-place], undisturbed: true }
+  - in: search
+    failure: [{ check: [no-skip], id: [consumer-ahead] }]
+    logs: [The log is truncated]
 note: >-
   None of these messages was acknowledged. In 5.0.0 and 5.1.0 they could be, which is CTL-REG-05.
-signs:
-  - failure: [{ check: [no-skip], id: [consumer-ahead] }]
-    log: [The log is truncated]

@@ -25,8 +25,9 @@ references: [https://github.com/apache/rocketmq/issues/4771]
 note: >-
   The report describes the same effect after an unclean election. The search saw it once, with a POP consumer on an earlier patched build. The cause is read from that run's records and from unpatched code, and was
   not proven by removing it. With allAckInSyncStateSet=true, lone-master-gives-out-unconfirmed remains.
-signs:
-  - failure: [{ check: [no-skip, retry-delivered, pop-delivered] }]
-    log: [The log is truncated]
-    settings: { allAckInSyncStateSet: null }
+shows:
+  - in: search
+    failure: [{ check: [no-skip, retry-delivered, pop-delivered] }]
+    logs: [The log is truncated]
+    serverSettings: { allAckInSyncStateSet: null }
     loses: { traits: [in-log], atMost: 200 }

@@ -33,7 +33,7 @@ shows:
     loses: { key: oversized-0 }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
-signs:
-  - failure: [{ check: [no-acknowledged-loss] }]
-    log: [is larger than a log file]
+  - in: search
+    failure: [{ check: [no-acknowledged-loss] }]
+    logs: [is larger than a log file]
     loses: { inFlightAt: [is larger than a log file], atMost: 2 }

@@ -31,6 +31,6 @@ shows:
       key: '.*SwitchlabForgottenLater-1'
     failure:
       - { kind: violation, check: [pop-delivered] }
-signs:
-  - failure: [{ check: [pop-delivered], id: [delivery-truncated] }]
-    log: [The log is truncated]
+  - in: search
+    failure: [{ check: [pop-delivered], id: [delivery-truncated] }]
+    logs: [The log is truncated]

@@ -28,8 +28,8 @@ shows:
       namedBy: 'revive error, msg is:.*'
     failure:
       - { kind: violation, check: [pop-delivered] }
-note: The other modes have the same code. With popConsumerKVServiceEnable, another service redelivers messages.
-signs:
-  - failure: [{ check: [pop-delivered] }]
-    log: [revive error]
+  - in: search
+    failure: [{ check: [pop-delivered] }]
+    logs: [revive error]
     loses: { namedBy: 'revive error, msg is:.*' }
+note: The other modes have the same code. With popConsumerKVServiceEnable, another service redelivers messages.

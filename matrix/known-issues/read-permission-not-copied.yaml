@@ -22,8 +22,7 @@ shows:
     steps: [every replica forbids that consumer group to read]
     failure:
       - { kind: timeout, id: [read-permission-kept] }
+  - in: audit
+    failure:
+      - { check: [operator-changes], fields: { role: 'slave|new master', entry: permission, seen: readable=true } }
 # Stored histories have this entry among the operator's changes.
-audit:
-  findings:
-    - check: [operator-changes]
-      fields: { role: 'slave|new master', entry: permission, seen: readable=true }

@@ -37,9 +37,9 @@ shows:
   - log: 'boot success[^]*The commitlog files are deleted'
     failure:
       - { kind: violation, check: [replica-queues], id: [gap, behind], fields: { after: '.*\blog missing.*' } }
+  - in: search
+    failure: [{ check: [replica-queues], id: [gap, behind] }]
+    logs: ['Restarts with .*log missing[^]*The commitlog files are deleted']
+    ofDamaged: true
 audit:
   leavesDamage: true
-signs:
-  - failure: [{ check: [replica-queues], id: [gap, behind] }]
-    log: ['Restarts with .*log missing[^]*The commitlog files are deleted']
-    ofDamaged: true

@@ -47,6 +47,9 @@ shows:
       namedBy: 'fill pre blank space .*(?=\n(?:.*\n){0,4}.*recover physics file end)'
     failure:
       - { kind: violation, check: [stored-queues] }
+  - in: search
+    failure: [{ check: [replica-queues, contents, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['last shutdown normally(?:(?!last shutdown|The log is truncated)[^])*?(\[BUG\]logic queue order maybe wrong|fill pre blank space)']
 audit:
   leavesDamage: true
   avoids: [writes-during-shutdown]
@@ -54,6 +57,3 @@ note: >-
   The range of releases was derived from the source. The log does not name a lost timer message, so the lab reports that case as unexplained.
   Once on 5.5.1, a slave's recovery after a clean stop under traffic skipped an acknowledged message, which the next failover lost. This is
   probably the same cause, but that is not proven, and the workaround would not have prevented it.
-signs:
-  - failure: [{ check: [replica-queues, contents, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['last shutdown normally(?:(?!last shutdown|The log is truncated)[^])*?(\[BUG\]logic queue order maybe wrong|fill pre blank space)']

@@ -18,9 +18,9 @@ shows:
   - log: 'truncate dirty files to (\d+)\n(?![^]*truncate dirty files to)[^]*last shutdown abnormally[^]*local epoch entries is .*startOffset=\1,'
     failure:
       - { kind: violation, check: [replica-log], id: [differs], fields: { after: '(?!.*epoch file).*log older.*' } }
+  - in: search
+    failure: [{ check: [replica-log], id: [differs] }, { check: [recovery], id: [sync-state-set] }]
+    logs: ['The log is truncated[^]*Restarts with its log older']
 note: >-
   The search saw it once, on an earlier patched build. The cause is read from that run's logs, and was not proven by removing it. RocketMQ does not
   promise that the parts of a store can be restored separately. 5.0.0 does not log the lines by which the lab recognizes it.
-signs:
-  - failure: [{ check: [replica-log], id: [differs] }, { check: [recovery], id: [sync-state-set] }]
-    log: ['The log is truncated[^]*Restarts with its log older']

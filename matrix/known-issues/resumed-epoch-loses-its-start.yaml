@@ -42,14 +42,15 @@ shows:
   - log: 'EpochEntry\{epoch=(\d+), startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=\1, startOffset=(?!\2,)'
     failure:
       - { kind: timeout, id: [replica-logs-equal] }
+  - in: search
+    failure: [{ check: [recovery], id: [sync-state-set] }, { check: [replica-log], id: [behind] }]
+    logs: ['Failed to find a consistent point between masterEpoch:.*\{epoch=(\d+), startOffset=(\d+),.* slaveEpoch:.*\{epoch=\1, startOffset=(?!\2,)']
+  # With an earlier epoch in common, the slave truncates the whole resumed one while it can be elected, or keeps what the master has lost.
+  - in: search
+    failure: [{ check: [replica-log, replica-queues, contents, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['master epoch entries is .*\{epoch=(\d+), startOffset=(\d+),.*\n.*local epoch entries is .*\{epoch=\1, startOffset=(?!\2,)']
+    checksBack: 2
+    loses: { traits: [edge] }
 note: >-
   Observed in the first epoch of a group, also after a clean restart of all servers. The slave had not rejoined after 60 s. In a later
   epoch, the slave truncates the whole epoch and copies it again, and on 5.5.1 its epoch list then differs from the master's.
-signs:
-  - failure: [{ check: [recovery], id: [sync-state-set] }, { check: [replica-log], id: [behind] }]
-    log: ['Failed to find a consistent point between masterEpoch:.*\{epoch=(\d+), startOffset=(\d+),.* slaveEpoch:.*\{epoch=\1, startOffset=(?!\2,)']
-  # With an earlier epoch in common, the slave truncates the whole resumed one while it can be elected, or keeps what the master has lost.
-  - failure: [{ check: [replica-log, replica-queues, contents, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['master epoch entries is .*\{epoch=(\d+), startOffset=(\d+),.*\n.*local epoch entries is .*\{epoch=\1, startOffset=(?!\2,)']
-    checksBack: 2
-    loses: { traits: [edge] }

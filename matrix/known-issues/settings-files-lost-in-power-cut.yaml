@@ -22,7 +22,8 @@ note: >-
   It requires a host failure; a killed process loses nothing this way. In sync-flush-power-loss, 5.3.3 lost a topic and a group that were created
   seconds earlier, and 5.5.1 did not. That fits the missing flush, but the result is published as unexplained.
 notReproduced: The lab's simulated power loss returns JSON tables to an earlier version, and never leaves them empty or half written. Emptying them by hand would stop the fixed releases too, and so prove nothing.
-signs:
-  - failure: [{ check: [replica-topics] }, { check: [recovery], id: [exit, writes] }]
-    log: [The power loss reverts \S+/config/\w+\.json]
+shows:
+  - in: search
+    failure: [{ check: [replica-topics] }, { check: [recovery], id: [exit, writes] }]
+    logs: [The power loss reverts \S+/config/\w+\.json]
     checksBack: 1

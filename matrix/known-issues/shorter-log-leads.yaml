@@ -37,19 +37,20 @@ shows:
     settings: {}
     failure:
       - { kind: violation, check: [no-acknowledged-loss, timer-delivered, committed-delivered, pop-delivered] }
+  - in: search
+    failure: [{ check: [no-acknowledged-loss, timer-delivered, committed-delivered] }]
+    logs: [The log is truncated]
+    serverSettings: { flushDiskType: null }
+    loses: { traits: [copy-discarded] }
+  # A patched broker leads although it could not ask another replica for the end of its log.
+  - in: search
+    failure: [{ check: [no-acknowledged-loss, timer-delivered, committed-delivered] }]
+    logs: ['The power loss reverts \S+/commitlog/(?:(?!Begin to change)[^])*?Cannot restore the end of the log(?:(?!Restored the log|Receive handshake)[^])*?Begin to change to master']
+    serverSettings: { flushDiskType: null }
+    checksBack: 2
+    loses: { traits: [tail, former-master] }
 audit:
   leavesDamage: true
 note: >-
   The range of releases was derived from the source. The election matters only with three
   or more replicas and without allAckInSyncStateSet. It cost one message in the final audit of slaves-catch-up-without-controller on 5.5.1.
-signs:
-  - failure: [{ check: [no-acknowledged-loss, timer-delivered, committed-delivered] }]
-    log: [The log is truncated]
-    settings: { flushDiskType: null }
-    loses: { traits: [copy-discarded] }
-  # A patched broker leads although it could not ask another replica for the end of its log.
-  - failure: [{ check: [no-acknowledged-loss, timer-delivered, committed-delivered] }]
-    log: ['The power loss reverts \S+/commitlog/(?:(?!Begin to change)[^])*?Cannot restore the end of the log(?:(?!Restored the log|Receive handshake)[^])*?Begin to change to master']
-    settings: { flushDiskType: null }
-    checksBack: 2
-    loses: { traits: [tail, former-master] }

@@ -30,15 +30,15 @@ shows:
       # A consumer may have received a message before it was lost.
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays] }
     sometimes: true
+  # A slave, or a master that has just been one, loses the end of its log, and leads without copying it again.
+  - in: search
+    failure: [{ check: [one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['(Receive handshake|Slave report current offset)[^]*The power loss reverts \S+/commitlog/(?:(?!The check has passed)[^])*?Begin to change to master']
+    checksBack: 3
+    loses: { traits: [tail, former-master] }
 sometimes: true
 note: >-
   The range of releases was derived from the source.
   Without a slow disk, both-replicas-lose-power once lost the last three messages that the slave had acknowledged on 5.3.3, and two on 5.5.1. With a slow
   disk, its last faults lost 41 messages on 5.3.3, and none when the slave flushed before each report (one run each). The two published results
   stay unexplained, because they do not record what the slave had flushed.
-signs:
-  # A slave, or a master that has just been one, loses the end of its log, and leads without copying it again.
-  - failure: [{ check: [one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['(Receive handshake|Slave report current offset)[^]*The power loss reverts \S+/commitlog/(?:(?!The check has passed)[^])*?Begin to change to master']
-    checksBack: 3
-    loses: { traits: [tail, former-master] }

@@ -46,15 +46,16 @@ shows:
     failure:
       - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
       - { kind: timeout, id: [replicas-compared] }
+  - in: search
+    failure: [{ check: [recovery], id: [sync-state-set, writes] }, { check: [replica-log, replica-queues] }]
+    logs: ['no need to truncate files, truncate offset is (\d+), max physical offset is (?!\1\b)']
+  - in: search
+    failure: [{ check: [recovery, replica-log, contents, replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['no need to truncate files, truncate offset is (\d+), max physical offset is (?!\1\b)[^]*Begin to change to master']
+    checksBack: 1
+    loses: { traits: [edge] }
 note: >-
   There is a second way in, which has no scenario. The first epoch of an upgraded group starts at the end of its old log, so an empty replica
   that restarts during its first copy is in the same state. In one run on 5.3.3, that lost 339 of 792 messages.
 audit:
   leavesDamage: true
-signs:
-  - failure: [{ check: [recovery], id: [sync-state-set, writes] }, { check: [replica-log, replica-queues] }]
-    log: ['no need to truncate files, truncate offset is (\d+), max physical offset is (?!\1\b)']
-  - failure: [{ check: [recovery, replica-log, contents, replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['no need to truncate files, truncate offset is (\d+), max physical offset is (?!\1\b)[^]*Begin to change to master']
-    checksBack: 1
-    loses: { traits: [edge] }

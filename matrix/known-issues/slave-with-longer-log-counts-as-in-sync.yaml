@@ -16,8 +16,9 @@ ownServer: >-
 cause: The master treats the offset that the slave reports as an acknowledgement, even if it is beyond the master's own log.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/DefaultHAConnection.java]
 note: Found in the source of 4.0.0 and later; no scenario reproduces it on a release.
-signs:
-  - failure: [{ check: [recovery, replica-log, contents, replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: [The power loss reverts \S+/commitlog/]
-    settings: { brokerId: '0' }
+shows:
+  - in: search
+    failure: [{ check: [recovery, replica-log, contents, replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: [The power loss reverts \S+/commitlog/]
+    serverSettings: { brokerId: '0' }
     checksBack: 1

@@ -35,6 +35,10 @@ shows:
     steps: [the master has these topics and consumer groups]
     failure:
       - { kind: assertion, id: [tables-complete] }
+  - in: audit
+    log: 'delete subscription group OK.*GID_switchlab_changed'
+    failure:
+      - { check: [operator-changes], fields: { role: master, entry: permission, seen: readable=true } }
 note: >-
   The affected range was determined from the source. During the copy, a slave reports that topics do not exist. A slave that is killed at
   that moment has topics missing from its file until it has copied them again. If it becomes master first, the other replica copies its
@@ -42,8 +46,3 @@ note: >-
   only in memory and only after a change on the master. When it deletes a group, a slave also deletes the read prohibitions that it had
   received as master; that was observed.
 # Stored histories have this entry among the operator's changes.
-audit:
-  findings:
-    - check: [operator-changes]
-      fields: { role: master, entry: permission, seen: readable=true }
-      log: 'delete subscription group OK.*GID_switchlab_changed'

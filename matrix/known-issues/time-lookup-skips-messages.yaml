@@ -12,7 +12,7 @@ avoid:
   text: Reset to an earlier time, such as one second before.
 cause: The binary search stops at any message with the requested store time, not at the first of them.
 references: [https://github.com/apache/rocketmq/issues/4890, https://github.com/apache/rocketmq/pull/6429]
-audit:
-  findings:
-    - check: [index]
-      id: [time-lookup]
+shows:
+  - in: audit
+    failure:
+      - { check: [index], id: [time-lookup], fields: { storeTimes: equal } }

@@ -55,6 +55,14 @@ shows:
     failure:
       - { kind: violation, check: [timer-delivered], fields: { after: '.*master full-disk.*' } }
     despiteFix: true
+  - in: search
+    failure: [{ check: [timer-delivered] }]
+    logs: [Message processing failed after 3 retries]
+    loses: { namedBy: Message processing failed after 3 retries.* }
+  # The checkpoint of a popped message is a timer message.
+  - in: search
+    failure: [{ check: [pop-delivered] }]
+    logs: [Message processing failed after 3 retries.*REVIVE_LOG.*TAGS=ck]
 audit:
   avoids: [timers-during-restart]
 note: >-
@@ -66,10 +74,3 @@ note: >-
   The setting has side effects, measured with a full disk on an earlier patched 5.5.1. All due timer messages wait until the store accepts writes.
   Meanwhile each of the timer's three threads logs its message twice a second. A master that is replaced steps down at once, but keeps
   retrying those three as a slave, and delivers them a second time when it is elected again. A clean stop completes, and loses none.
-signs:
-  - failure: [{ check: [timer-delivered] }]
-    log: [Message processing failed after 3 retries]
-    loses: { namedBy: Message processing failed after 3 retries.* }
-  # The checkpoint of a popped message is a timer message.
-  - failure: [{ check: [pop-delivered] }]
-    log: [Message processing failed after 3 retries.*REVIVE_LOG.*TAGS=ck]

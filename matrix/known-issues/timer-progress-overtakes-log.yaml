@@ -38,6 +38,6 @@ shows:
       key: 'workload-(timer|delayed)-\d+'
     failure:
       - { kind: violation, check: [timer-delivered], id: [delivery-truncated] }
-signs:
-  - failure: [{ check: [timer-delivered], id: [delivery-truncated] }]
-    log: [The log is truncated]
+  - in: search
+    failure: [{ check: [timer-delivered], id: [delivery-truncated] }]
+    logs: [The log is truncated]

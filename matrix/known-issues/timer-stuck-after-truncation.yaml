@@ -36,13 +36,14 @@ shows:
       acknowledged: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: '$' }
     failure:
       - { kind: violation, check: [timer-delivered] }
-audit:
-  leavesDamage: true
-signs:
-  - failure: [{ check: [timer-delivered, pop-delivered], id: [stalled] }]
-    log: ['The log is truncated[^]*TimerDequeuePutMessageService - Unknown error']
+  - in: search
+    failure: [{ check: [timer-delivered, pop-delivered], id: [stalled] }]
+    logs: ['The log is truncated[^]*TimerDequeuePutMessageService - Unknown error']
   # The timer also stays beyond the new end of its queue, and skips the messages that take the truncated offsets.
-  - failure: [{ check: [timer-delivered], id: [skipped, stalled] }, { check: [pop-delivered], id: [stalled] }]
-    log: ['The log is truncated[^]*Begin to change to master']
+  - in: search
+    failure: [{ check: [timer-delivered], id: [skipped, stalled] }, { check: [pop-delivered], id: [stalled] }]
+    logs: ['The log is truncated[^]*Begin to change to master']
     loses: { traits: [in-log], key: 'workload-(timer|pop)-\d+' }
     checksBack: 4
+audit:
+  leavesDamage: true

@@ -42,12 +42,12 @@ shows:
       - { kind: violation, check: [replica-topics] }
       - { kind: violation, check: [operator-changes], fields: { role: new master, entry: topic } }
       - { kind: timeout, id: [workload-acknowledged] }
+  - in: search
+    failure: [{ check: [replica-topics, recovery, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['SyncTopicConfig Exception.*\n.*message\.type']
 note: >-
   The affected range was determined from the source. Public issues report it from 5.3.2 and 5.3.3. In one run on 5.3.3 the slave had all
   topics after 45 s and several failed copies. In two others, with six ordinary topics and one FIFO topic, sends to all seven failed after the
   master was killed.
 audit:
   postpones: message-types
-signs:
-  - failure: [{ check: [replica-topics, recovery, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['SyncTopicConfig Exception.*\n.*message\.type']

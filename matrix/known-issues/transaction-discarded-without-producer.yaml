@@ -19,7 +19,8 @@ cause: >-
   A check counts towards transactionCheckMax even if there is no producer to send it to.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageServiceImpl.java]
 note: Found in the source; not observed on a release.
-signs:
-  - failure: [{ check: [committed-delivered] }]
-    log: ['Check transaction failed, channel is null']
+shows:
+  - in: search
+    failure: [{ check: [committed-delivered] }]
+    logs: ['Check transaction failed, channel is null']
     loses: { namedBy: 'MsgExt:.* has been checked too many times' }

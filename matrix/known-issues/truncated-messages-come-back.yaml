@@ -46,11 +46,11 @@ shows:
     failure:
       - { kind: timeout, id: [replica-logs-equal] }
     sometimes: true
+  # The broker ends before new messages have overwritten the truncated ones.
+  - in: search
+    failure: [{ check: [replica-log], id: [differs, extra] }, { check: [contents] }, { check: [recovery], id: [sync-state-set] }]
+    logs: ['The log is truncated[^]*last shutdown']
+    checksBack: 2
 note: The public issue is about 5.5.0; the first affected release was determined from the source. In 4.x, no slave truncates valid messages.
 audit:
   leavesDamage: true
-signs:
-  # The broker ends before new messages have overwritten the truncated ones.
-  - failure: [{ check: [replica-log], id: [differs, extra] }, { check: [contents] }, { check: [recovery], id: [sync-state-set] }]
-    log: ['The log is truncated[^]*last shutdown']
-    checksBack: 2

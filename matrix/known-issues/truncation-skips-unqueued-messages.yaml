@@ -22,16 +22,17 @@ shows:
       namedBy: 'build consume queue repeatedly .*\n.* mkdir OK\n.*fill pre blank space .*'
     failure:
       - { kind: violation, check: [stored-queues] }
+  - in: search
+    failure: [{ check: [replica-queues] }]
+    logs: [The log is truncated]
+    ofDamaged: true
+    checksBack: 2
+  - in: search
+    failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    logs: ['The log is truncated[^]*logic queue order maybe wrong']
 audit:
   leavesDamage: true
   avoids: [disconnected-master]
 note: >-
   Observed once, when the master was disconnected and later elected again. The range of releases was derived from the source.
   The signature covers only a queue that was empty before.
-signs:
-  - failure: [{ check: [replica-queues] }]
-    log: [The log is truncated]
-    ofDamaged: true
-    checksBack: 2
-  - failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['The log is truncated[^]*logic queue order maybe wrong']

@@ -16,6 +16,7 @@ cause: >-
   A master that is alone in its SyncStateSet, or has no allAckInSyncStateSet, delivers messages as soon as they are in memory. The fix for
   messages-skipped-after-power-cut changed only the other modes.
 references: [https://github.com/apache/rocketmq/issues/8239]
-signs:
-  - failure: [{ check: [no-skip], id: [consumer-ahead] }]
-    log: [The power loss reverts \S+/commitlog/]
+shows:
+  - in: search
+    failure: [{ check: [no-skip], id: [consumer-ahead] }]
+    logs: [The power loss reverts \S+/commitlog/]

@@ -41,8 +41,8 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
       - { kind: timeout, id: [acknowledged-delivered] }
-note: Observed with 16 lost messages each time. With inSyncReplicas=2 instead of allAckInSyncStateSet, the same code applies; that was found in the source, not observed.
-signs:
-  - failure: [{ check: [no-acknowledged-loss, timer-delivered, committed-delivered] }]
-    log: [The log is truncated]
+  - in: search
+    failure: [{ check: [no-acknowledged-loss, timer-delivered, committed-delivered] }]
+    logs: [The log is truncated]
     loses: { inFlightAt: [Begin to change to slave, Begin to change to master] }
+note: Observed with 16 lost messages each time. With inSyncReplicas=2 instead of allAckInSyncStateSet, the same code applies; that was found in the source, not observed.

@@ -747,6 +747,10 @@
   "升级期间，已升级的 Slave 每次从旧版本的 Master 同步 Topic 都会记录一条错误。"
 "For a time before the first message of a static topic's queue, the broker returns offset 0 even if the queue starts later.":
   "查询早于静态 Topic 队列第一条消息的时间时，即使队列从更后的位点开始，Broker 也返回位点 0。"
+"In DLedger mode, a consumer group that is reset to a point in time can skip messages that were sent concurrently.":
+  "在 DLedger 模式下，重置到某个时间点的消费者组可能跳过并发发送的消息。"
+"A slave that truncates its log keeps the epochs of the deleted part, and cannot record its master's epoch.":
+  "Slave 截断日志后仍保留已删除部分的 epoch，因而无法记录其 Master 的 epoch。"
 "A consumer group that is reset to a point in time can skip messages that were stored in that same millisecond.":
   "重置到某个时间点的消费者组可能跳过同一毫秒内存储的消息。"
 "A timer message whose delay overflows 64 bits is delivered immediately instead of being refused.":

@@ -44,6 +44,8 @@ export interface ViolatedInvariant {
    */
   readonly id?: string;
   readonly fields?: FailureFields;
+  /** The broker on which the audit saw the violation, and what it ran then. Messages have `origins` instead. */
+  readonly server?: { readonly name: string; readonly release: string };
   /**
    * Set if the violation may be caused by timing, although the check is a safety check. Either the violation is not
    * certain, or the settings allow it under unusual timing.

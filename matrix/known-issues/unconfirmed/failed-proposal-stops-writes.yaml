@@ -1,6 +1,7 @@
 title: If a request to add a slave to the SyncStateSet fails and that slave dies, sends time out until it returns.
 affected: 5.5.1
-signs:
-  - failure: [{ check: [recovery], id: [writes] }]
-    log: ['Error happen when change SyncStateSet.* oldSyncStateSet:\[\d+\], newSyncStateSet:\[\d+, \d+\](?![^]*(SyncStateSet changed from|Receive slave handshake))']
+shows:
+  - in: search
+    failure: [{ check: [recovery], id: [writes] }]
+    logs: ['Error happen when change SyncStateSet.* oldSyncStateSet:\[\d+\], newSyncStateSet:\[\d+, \d+\](?![^]*(SyncStateSet changed from|Receive slave handshake))']
     checksBack: 1

@@ -1,5 +1,6 @@
 title: A master that receives a slave's handshake in two packets reads a wrong broker id, and the slave never gets in sync.
 affected: '>=5.3.3 <=5.5.1'
-signs:
-  - failure: [{ check: [recovery], id: [sync-state-set, writes] }]
-    log: ['Receive slave handshake, slaveBrokerId:0\b']
+shows:
+  - in: search
+    failure: [{ check: [recovery], id: [sync-state-set, writes] }]
+    logs: ['Receive slave handshake, slaveBrokerId:0\b']

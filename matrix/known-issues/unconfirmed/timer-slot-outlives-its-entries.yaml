@@ -1,6 +1,7 @@
 title: After a power loss, a slot of the timer wheel can point beyond the timer log, and the timer then loops in that slot.
 affected: 5.5.1
-signs:
-  - failure: [{ check: [timer-delivered, pop-delivered], id: [stalled] }]
-    log: ['The power loss reverts \S+/timerlog']
+shows:
+  - in: search
+    failure: [{ check: [timer-delivered, pop-delivered], id: [stalled] }]
+    logs: ['The power loss reverts \S+/timerlog']
     checksBack: 3

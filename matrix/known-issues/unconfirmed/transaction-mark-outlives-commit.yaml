@@ -1,7 +1,8 @@
 title: A former master that is elected again within seconds marks a transaction as ended, although it has truncated the commit.
 affected: 5.5.1
-signs:
+shows:
   # The commit still waits for the replicas when its broker is elected again.
-  - failure: [{ check: [committed-delivered], id: [delivery-truncated] }]
-    log: ['The log is truncated(?:(?!Update slave consumer offset)[^])*?Begin to change to master(?:.*\n){1,20}.*putMessage cost \d+ms, topic=WorkloadTransactional']
+  - in: search
+    failure: [{ check: [committed-delivered], id: [delivery-truncated] }]
+    logs: ['The log is truncated(?:(?!Update slave consumer offset)[^])*?Begin to change to master(?:.*\n){1,20}.*putMessage cost \d+ms, topic=WorkloadTransactional']
     checksBack: 3

@@ -150,8 +150,8 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
 export const judgeAllowedImports: ReadonlySet<string> = new Set(
   `assert countWithNoun defaultSettingsOfRole escapeRegExp failureParts findProperty formatHost HALF_TOPIC isSettingTrue
   javaHashCode lossTraitNames matchesFailurePart matchesViolation parseDelayLevels parseOffsetMsgId PropertyName
-  propertyPattern releaseMayHaveIssue roleFromProcessName scheduleTopic secondsText selectsScenario tableDefaults
-  toPrintableLine valid WHEEL_TOPIC`.split(/\s+/),
+  propertyPattern releaseMayHaveIssue roleFromProcessName scheduleTopic secondsText selectsScenario symptomsIn
+  tableDefaults toPrintableLine valid WHEEL_TOPIC`.split(/\s+/),
 );
 
 /** Matches a component's path within the folders whose subfolders are separate components. */

@@ -16,10 +16,9 @@ export async function moveMasterIntoArea(trial: Trial, phrase: string): Promise<
   const master = await trial.master();
   if (servers.includes(master)) return;
   const next = trial.electable.find((replica) => servers.includes(replica));
-  const { roles } = trial.options.topology.brokers[0]!;
-  if (next === undefined || roles === 'fixed')
+  if (next === undefined || trial.mode === 'fixed')
     throw new ScenarioError(`${name} has no replica of ${trial.group} that can be elected.`);
-  if (roles === 'dledger') {
+  if (trial.mode === 'dledger') {
     if (twinOf(trial, master, servers) !== undefined) return swapInto(trial, phrase, master);
     await transferLeadership(trial, next);
   } else {
@@ -34,7 +33,7 @@ export async function moveMasterIntoArea(trial: Trial, phrase: string): Promise<
  * Makes a replica master as an operator would: by DLedger's leadership transfer, or by the controllers' electMaster.
  */
 export async function electAsOperator(trial: Trial, next: PlannedServer): Promise<void> {
-  if (trial.options.topology.brokers[0]!.roles !== 'dledger') {
+  if (trial.mode !== 'dledger') {
     await trial.with(ControllerRecordCheck).moveMaster(next);
     return;
   }

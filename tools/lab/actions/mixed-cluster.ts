@@ -30,8 +30,8 @@ export function assertRunsImplementation(
 }
 
 export async function startSlavesOfFirstReplica(trial: Trial): Promise<void> {
-  const [first, ...others] = trial.replicas as [PlannedServer, ...PlannedServer[]];
-  await awaitListedAsMaster(trial, first);
+  const [first, ...others] = trial.replicas;
+  await awaitListedAsMaster(trial, first!);
   await Promise.all(others.map((server) => trial.cluster.mend(server)));
   await awaitGroupOnline(trial);
 }

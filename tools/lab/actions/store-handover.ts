@@ -18,7 +18,7 @@ export class StoreHandover {
 
   async handOver(): Promise<void> {
     const { cluster, options, replicas, traffic } = this.#trial;
-    const [writer] = replicas as [PlannedServer];
+    const writer = replicas[0]!;
     await traffic.stopProducing();
     this.#written = await messagesWithOffsets(this.#trial, writer);
     await traffic.stop();

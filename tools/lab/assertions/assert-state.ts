@@ -112,8 +112,9 @@ function stateNamed(text: string): { role: Role; state: ServerState } {
  * Throws `ScenarioError` if a broker is outside the group under test and the state does not allow that. This is checked
  * at run time, because a dry run cannot know which server "it" or "they" will refer to.
  */
-function requireOwnGroup({ group, replicas }: Trial, servers: readonly PlannedServer[], state: ServerState): void {
-  const outsider = servers.find((server) => server.role === 'broker' && !replicas.includes(server));
+function requireOwnGroup(trial: Trial, servers: readonly PlannedServer[], state: ServerState): void {
+  const { group } = trial;
+  const outsider = servers.find((server) => server.role === 'broker' && !trial.isReplica(server));
   if (outsider === undefined || state.subjects?.includes('outsider')) return;
   throw new ScenarioError(
     `This step checks only replicas of ${group}, but ${outsider.name} belongs to another group. Let the fault hit ${group} instead.`,

@@ -37,7 +37,6 @@ import { MetadataCopyCheck } from './metadata/copied-tables.ts';
 import { TopicDeletionCheck } from './metadata/deleted-topic.ts';
 import { assertEpochFile } from './replication/epoch-file.ts';
 import { ForwardedTimers } from './messages/forwarded-timers.ts';
-import { assertLookupByKey } from './messages/found-by-key.ts';
 import { ReadOnlyUser } from './metadata/read-only-user.ts';
 import { awaitGroupForbiddenToRead } from './metadata/read-permission.ts';
 import { awaitGroupInPopMode } from './metadata/request-mode.ts';
@@ -58,7 +57,6 @@ import { NewTopicsFailoverCheck } from './metadata/new-topics.ts';
 import { assertOversizedMessageRefused } from './messages/oversized-message.ts';
 import { assertStoreTimeAhead } from './clock-jump.ts';
 import { assertOneVotePerTerm } from './controllers/one-vote-per-term.ts';
-import { watchedGroup } from './group/group-check.ts';
 import { divergentControllers, whyLogsAreNotCompared } from './controllers/controller-logs.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import * as logs from './replication/replica-logs.ts';
@@ -67,6 +65,7 @@ import * as set from './roles/sync-state-set.ts';
 
 import { assertCaughtUp, awaitMastersLog, comparedWithMaster } from './replication/with-master.ts';
 import type { ServerStateCheck, ServerState, StateTraits } from './server-state.ts';
+import { assertLookupByKey } from './checks/key-lookup.ts';
 
 const { traffic, producing, lostMaster, brokerFault, disturbance } = prerequisites;
 const recordedRequests = 'the requests between brokers and controllers are recorded';
@@ -374,10 +373,9 @@ const ofControllers: Readonly<Record<string, ServerState>> = {
 };
 
 async function assertSameControllerLogs(trial: Trial): Promise<void> {
-  const watched = watchedGroup(trial);
-  const whyNot = whyLogsAreNotCompared(watched);
+  const whyNot = whyLogsAreNotCompared(trial);
   if (whyNot !== null) throw new Inconclusive(`No logs of controllers were compared: ${whyNot}.`);
-  assertNoViolations(await divergentControllers(watched), trial.options.evidenceFolder);
+  assertNoViolations(await divergentControllers(trial), trial.options.evidenceFolder);
 }
 
 async function assertSameRoutes(trial: Trial): Promise<void> {

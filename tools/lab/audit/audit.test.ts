@@ -5,9 +5,6 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../machine/folders.ts';
 import { DiscardedLogDetector } from './kept-logs.ts';
 import { routeGaps, routeGapViolations } from './route-gaps.ts';
-import type { WatchedGroup } from '../assertions/group/watched-group.ts';
-import { changedTopicName } from './changes/changed-entries.ts';
-import { checkRoutes } from './listed-routes.ts';
 import type { TimedEvent } from '../judge/history/events.ts';
 import { reusedBrokerIds } from '../judge/invariants/broker-ids.ts';
 import {
@@ -17,6 +14,10 @@ import {
 } from '../judge/invariants/elections.ts';
 import { allowedMetadataValues, type MetadataChange } from '../judge/tables.ts';
 import { judgeProbe } from '../judge/probes.ts';
+import type { Trial } from '../trial/trial.ts';
+import { changedTopicName } from '../assertions/checks/changed-topic.ts';
+import type { ClusterServer } from '../cluster/cluster-server.ts';
+import { routeQueues } from '../assertions/checks/route-queues.ts';
 
 const group = 'broker-a';
 const first = 'broker-a-0';
@@ -203,14 +204,10 @@ test('frequent elections count as flapping unless faults or operator requests ex
 });
 
 test('the route check fails if a NameServer has no route for a topic that the master has', async () => {
-  const master = { name: 'a', role: 'broker', address: 'a:1', state: 'ended' };
-  const observer = {
-    history: [],
+  const trial = {
     operator: { topicConfigs: () => Promise.resolve({ [changedTopicName]: { writeQueueNums: 5 } }) },
-    master: () => Promise.resolve(master),
-    running: () => [],
-    routesOf: () => Promise.reject(new Error('No topic route info')),
-  };
-  const watched = { observer, servers: [master], deadlines: { switch: 20 } } as unknown as WatchedGroup;
-  await assert.rejects(checkRoutes(watched), /No topic route info/);
+    observer: { routesOf: () => Promise.reject(new Error('No topic route info')) },
+    deadlines: { switch: 20 },
+  } as unknown as Trial;
+  await assert.rejects(routeQueues.observe(trial, { address: 'a:1' } as ClusterServer), /No topic route info/);
 });

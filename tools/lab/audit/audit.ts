@@ -15,23 +15,23 @@ import type { Trial } from '../trial/trial.ts';
 import { awaitApplicationTopicsCopied } from './application/copied-topics.ts';
 import { inAuditPhase } from './audit-phase.ts';
 import { FinalRestartMessages } from './ending-messages.ts';
-import { KnownIssueFilter, knownIssueReporter } from './known-findings.ts';
+import type { KnownIssueFilter } from './known-findings.ts';
 import { type TriggerAvoidanceCheck, knownLossReason, noteSkippedTrigger, triggerScenarios } from './loss-triggers.ts';
-import { auditNotes } from './notes.ts';
 import { ScenarioMessageCheck } from './scenario-messages.ts';
 import { SettingChangeCheck } from './changes/changed-settings.ts';
 import { canRunCapabilityCheck } from './declared-capabilities.ts';
 import { GroupAudit } from './group-audit.ts';
-import { replicasOf } from '../assertions/group/watched-group.ts';
 import { failRestartedMaster, restartAll } from './restart.ts';
 import { hasSuccessor, failOverTwice } from './succession.ts';
 import type { FailedStep } from '../judge/credit/credit.ts';
 import type { KnownLosses } from './known-losses.ts';
 import { offsetFlushDeadlineMs } from '../judge/invariants/offset-flush.ts';
-import { GroupTimelineCheck, watchedGroup } from '../assertions/group/group-check.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { FaultName } from '../faults/faults.ts';
 import { describeRoleAndFault } from '../cluster/fault-list.ts';
+import { TimelineCheck } from '../assertions/group/timeline-check.ts';
+import { auditNotes } from '../run/notes.ts';
+import { lacksTrafficTopic } from '../assertions/checks/check.ts';
 
 /**
  * A master that responds to a metadata change sooner than this has waited for its slaves to copy it. After this time it
@@ -54,18 +54,13 @@ export class Audit {
 
   constructor(trial: Trial) {
     this.#trial = trial;
-    const group = watchedGroup(trial);
-    const replicas = replicasOf(group);
-    this.#known = new KnownIssueFilter({
-      brokers: replicas.flatMap(({ targets }) => targets),
-      evidenceFolder: trial.options.evidenceFolder,
-      onIssue: knownIssueReporter(trial.observe),
-    });
-    this.#hasSynchronousMetadata = trial.isElected && canRunCapabilityCheck(group, replicas, 'synchronous-metadata');
-    this.#checks = new GroupAudit(() => watchedGroup(trial), this.#known, {
+    this.#hasSynchronousMetadata =
+      trial.isElected && canRunCapabilityCheck(trial, trial.replicas, 'synchronous-metadata');
+    this.#checks = new GroupAudit(trial, {
       waitsForSlavesMs: this.#hasSynchronousMetadata ? slaveAnswerMs : null,
       offsetFlushMs: brokerIntervalMs(trial, 'flushConsumerOffsetInterval'),
     });
+    this.#known = this.#checks.known;
   }
 
   async begin(): Promise<void> {
@@ -80,7 +75,7 @@ export class Audit {
    */
   async check(assigned: readonly AssignedEnding[] | null): Promise<void> {
     const { hasTraffic } = this.#trial;
-    const lasting = [...this.#inHistory(), ...this.#checks.discardedLogs(), ...this.#checks.stolenQueues()];
+    const lasting = [...this.#inHistory(), ...this.#checks.lasting()];
     if (!hasTraffic || !(await this.#isServed())) {
       if (hasTraffic) this.#noteSkippedEndings(assigned, 'no master is running');
       this.#assertNone(lasting);
@@ -103,7 +98,7 @@ export class Audit {
    */
   async checkSafety(): Promise<void> {
     const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessageCheck).stored() : { violations: [] };
-    if (found === null) this.#checks.leavesOut(auditNotes.unreadMessages);
+    if (found === null) this.#trial.leavesOut(auditNotes.unreadMessages);
     const others = [...this.#trial.with(FinalRestartMessages).losses, ...(await this.#remainingLosses(false))];
     const conflicts = this.#trial.hasTraffic ? await this.#checks.conflictingControllers() : [];
     const all = [
@@ -182,7 +177,7 @@ export class Audit {
    * could be a consequence of that loss.
    */
   async #checkClients(): Promise<void> {
-    if (this.#hasFailed) this.#checks.leavesOut('the requests of an application, because messages were lost');
+    if (this.#hasFailed) this.#trial.leavesOut('the requests of an application, because messages were lost');
     else this.#assertNone(await this.#checks.checkClients());
   }
 
@@ -197,8 +192,9 @@ export class Audit {
    * Throws if the master of the healthy group does not serve the scenario's messages, or if there are other violations.
    */
   async #assertMessagesKept(others: readonly Violation[] = [], after?: AuditEnding): Promise<void> {
-    const { address } = await this.#trial.listedMaster();
-    if (await this.#checks.hasTopic(address)) {
+    const lacks = await lacksTrafficTopic(this.#trial, await this.#trial.listedMaster());
+    if (lacks !== null) this.#trial.leavesOut(`reading the messages again, because ${lacks.skipped}`);
+    if (lacks === null) {
       const { violations, overload } = await this.#trial.with(ScenarioMessageCheck).served();
       this.#assertNone([...violations, ...others], after, overload);
     } else this.#assertNone(others, after);
@@ -206,7 +202,7 @@ export class Audit {
 
   async #runEndings(assigned: readonly AssignedEnding[] | null): Promise<void> {
     if (assigned === null) {
-      this.#checks.leavesOut('a restart of all servers, and further failovers');
+      this.#trial.leavesOut('a restart of all servers, and further failovers');
       return await this.#compareReplicas();
     }
     // Skip the final restarts if the group cannot recover: controllers that lost all of their data never elect a master
@@ -223,7 +219,7 @@ export class Audit {
       await this.#checks.changes.restore();
       this.#assertNone(await this.#checks.lostChanges());
       this.#assertNone(await this.#checks.uncopiedChanges());
-      if (!this.#hasSynchronousMetadata) await awaitApplicationTopicsCopied(watchedGroup(this.#trial));
+      if (!this.#hasSynchronousMetadata) await awaitApplicationTopicsCopied(this.#trial);
       if (this.#trial.isElected) await awaitCaughtUp(this.#trial);
       this.#trial.with(ScenarioMessageCheck).noteReplicated();
     });
@@ -321,7 +317,7 @@ export class Audit {
     const { observer } = this.#trial.cluster;
     const master = await observer.master(this.#trial.group).catch(ignoreUnlessLabBug);
     const isServed = observer.running('broker').some(({ name }) => name === master?.name);
-    if (!isServed) this.#checks.leavesOut('tables and routes, because no master is running');
+    if (!isServed) this.#trial.leavesOut('tables and routes, because no master is running');
     return isServed;
   }
 
@@ -353,13 +349,13 @@ export class Audit {
     if (this.#hasFailed || this.#trial.activities.length === 0) return;
     const after = this.#trial.faults.all.map(describeRoleAndFault).join(', ');
     const readsEpochs = !this.#trial.hasDamagedEpochFile;
-    if (!readsEpochs) this.#checks.leavesOut('the epoch lists, because a step has damaged an epoch file');
+    if (!readsEpochs) this.#trial.leavesOut('the epoch lists, because a step has damaged an epoch file');
     const { violations, overload } = await this.#checks.compareReplicas(after, readsEpochs);
     this.#assertNone(violations, undefined, overload);
   }
 
   #inHistory(mayHaveFailed = this.#hasFailed): Violation[] {
-    const check = this.#trial.with(GroupTimelineCheck);
+    const check = this.#trial.with(TimelineCheck);
     return [...(mayHaveFailed ? check.elections() : check.timeline()), ...this.#checks.routeGaps()];
   }
 }

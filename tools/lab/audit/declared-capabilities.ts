@@ -1,11 +1,12 @@
-import type { WatchedGroup, WatchedServer } from '../assertions/group/watched-group.ts';
 import { capabilities, type Capability } from '../targets/capabilities.ts';
-import { auditNotes } from './notes.ts';
+import type { ClusterServer } from '../cluster/cluster-server.ts';
+import type { Trial } from '../trial/trial.ts';
+import { auditNotes } from '../run/notes.ts';
 
 /** Whether a check that needs a capability of these servers can run. If not, the report says that it was skipped. */
 export function canRunCapabilityCheck(
-  { observe }: WatchedGroup,
-  servers: readonly WatchedServer[],
+  { observe }: Trial,
+  servers: readonly ClusterServer[],
   capability: Capability,
 ): boolean {
   if (servers.flatMap(({ targets }) => targets).every((target) => target.capabilities.includes(capability)))

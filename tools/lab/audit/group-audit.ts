@@ -1,38 +1,25 @@
 import { existsSync } from 'node:fs';
 import { awaitAllThenThrow } from '../../base/waiting/all-ended.ts';
 import { conflictingControllers, divergentControllers } from '../assertions/controllers/controller-logs.ts';
-import {
-  clientReleaseOf,
-  controllersOf,
-  listedMasterOf,
-  replicasOf,
-  type WatchedGroup,
-  type WatchedServer,
-} from '../assertions/group/watched-group.ts';
-import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { compareReplicas } from '../assertions/replication/replica-comparison.ts';
 import type { Violation } from '../judge/history/ledger.ts';
-import type { SafetyProbeResult } from '../judge/probes.ts';
 import { checkApplication } from './application/check-application.ts';
 import { applicationName } from './application/copied-topics.ts';
-import { checkChangedFilter } from './changes/changed-filter.ts';
 import { awaitChangesCopiedToSlaves } from './changes/copied-changes.ts';
 import { lostChanges } from './changes/lost-changes.ts';
 import { type OperatorChangeOptions, OperatorChanges } from './changes/operator-changes.ts';
 import { canRunCapabilityCheck } from './declared-capabilities.ts';
-import { checkLookupById } from './found-by-id.ts';
-import { checkLookupByTime } from './found-by-time.ts';
 import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
-import type { KnownIssueFilter } from './known-findings.ts';
-import { checkRoutes } from './listed-routes.ts';
-import { checkLongPollWakeup } from './long-polling.ts';
+import { KnownIssueFilter, knownIssueReporter } from './known-findings.ts';
 import { currentMasterTerm } from './master-term.ts';
-import { auditNotes } from './notes.ts';
-import { ensureReaderGroupsExist } from './reader-groups.ts';
 import { routeGapViolations } from './route-gaps.ts';
 import { whyClientsAreNotServed } from './served-clients.ts';
-import { checkSlaveQueueEnds } from './slave-ends.ts';
-import { checkSlowReader } from './slow-reader.ts';
+import type { Trial } from '../trial/trial.ts';
+import { auditChecks } from '../assertions/checks/audit-checks.ts';
+import { checkStaleRoutes } from './listed-routes.ts';
+import { clientReleaseOf } from '../assertions/group/group-evidence.ts';
+import { ensureReaderGroupsExist } from '../assertions/checks/reader-groups.ts';
+import { runCheck } from '../assertions/checks/check.ts';
 
 type ChangeTiming = Pick<OperatorChangeOptions, 'waitsForSlavesMs' | 'offsetFlushMs' | 'mustKeep'>;
 
@@ -43,26 +30,29 @@ type ChangeTiming = Pick<OperatorChangeOptions, 'waitsForSlavesMs' | 'offsetFlus
  */
 export class GroupAudit {
   readonly changes: OperatorChanges;
-  readonly #watch: () => WatchedGroup;
-  readonly #known: KnownIssueFilter;
+  readonly known: KnownIssueFilter;
+  readonly #trial: Trial;
   readonly #logs = new DiscardedLogDetector();
-  readonly #leftOut = new Set<string>();
   /** The master terms in which `checkClients` has already run. */
   readonly #servedTerms = new Set<string>();
   #clientsObstacle: string | null = null;
   #applications = 0;
   #hasRaftLogs?: boolean;
 
-  constructor(watch: () => WatchedGroup, known: KnownIssueFilter, timing: ChangeTiming) {
-    const group = watch();
-    this.#watch = watch;
-    this.#known = known;
+  constructor(trial: Trial, timing: ChangeTiming) {
+    this.#trial = trial;
+    this.known = new KnownIssueFilter({
+      brokers: trial.replicas.flatMap(({ targets }) => targets),
+      present: () => trial.brokerReleases,
+      evidenceFolder: trial.replicas[0]!.prepared.evidenceFolder,
+      onIssue: knownIssueReporter(trial.observe),
+    });
     this.changes = new OperatorChanges({
       ...timing,
-      observer: group.observer,
-      group: group.name,
-      hasRelease4: clientReleaseOf(group) === 'old',
-      postponesMessageTypes: known.postponesMessageTypes,
+      observer: trial.observer,
+      group: trial.group,
+      hasRelease4: clientReleaseOf(trial) === 'old',
+      postponesMessageTypes: this.known.postponesMessageTypes,
     });
   }
 
@@ -72,48 +62,45 @@ export class GroupAudit {
     await this.changes.begin();
   }
 
-  /** Returns violations for brokers that have discarded their commit log since `begin`. */
-  discardedLogs(): readonly Violation[] {
-    return this.#judged(this.#logs.replaced(this.#logOwners));
+  /** What has happened since `begin`, and needs no running master to be seen: discarded logs and stolen queues. */
+  lasting(): Violation[] {
+    return [...this.#trial.judge(this.#logs.replaced(this.#logOwners)), ...this.stolenQueues()];
   }
 
   routeGaps(): Violation[] {
-    return routeGapViolations(this.#watch().observer.history, Date.now());
+    return routeGapViolations(this.#trial.observer.history, Date.now());
   }
 
   stolenQueues(): readonly Violation[] {
-    const { traffic } = this.#watch();
-    return traffic === null ? [] : this.#judged(traffic.queueLocks);
+    return this.#trial.hasTraffic ? this.#trial.judge(this.#trial.traffic.queueLocks) : [];
   }
 
   lostChanges(): Promise<readonly Violation[]> {
-    return lostChanges(this.#watch(), this.changes, this.#known);
+    return lostChanges(this.#trial, this.changes, this.known);
   }
 
   /** Waits until the slaves have the operator's changes, and returns what they still lack. */
   uncopiedChanges(): Promise<Violation[]> {
-    return awaitChangesCopiedToSlaves(this.#watch(), this.changes, this.#known);
+    return awaitChangesCopiedToSlaves(this.#trial, this.changes, this.known);
   }
 
   async conflictingControllers(): Promise<Violation[]> {
-    return this.#readsRaftLogs() ? await conflictingControllers(this.#watch()) : [];
+    return this.#readsRaftLogs() ? await conflictingControllers(this.#trial) : [];
   }
 
   /**
    * Checks what operators and clients get from the group: routes, lookups and long polls. It needs a running master.
    */
   async checkServing(): Promise<Violation[]> {
-    const group = this.#watch();
+    const trial = this.#trial;
     const { failureReason } = this.changes;
-    if (failureReason !== null) this.leavesOut(`an operator could not change topics and groups: ${failureReason}`);
-    const master = await listedMasterOf(group);
-    const hasTopic = await this.hasTopic(master.address);
-    await ensureReaderGroupsExist(group, master);
+    if (failureReason !== null)
+      this.#trial.leavesOut(`an operator could not change topics and groups: ${failureReason}`);
+    await ensureReaderGroupsExist(trial, await trial.listedMaster());
     const found = await awaitAllThenThrow([
-      checkRoutes(group),
-      checkLongPollWakeup(group.observer.operator, group.name, master.address).then(this.#judged),
-      ...(this.#readsRaftLogs() ? [divergentControllers(group)] : []),
-      ...(hasTopic ? this.#lookups(group, master) : []),
+      checkStaleRoutes(trial),
+      ...(this.#readsRaftLogs() ? [divergentControllers(trial)] : []),
+      ...auditChecks.filter(({ followsApplication }) => !followsApplication).map((check) => runCheck(trial, check)),
     ]);
     return found.flat();
   }
@@ -125,30 +112,32 @@ export class GroupAudit {
    * checked
    */
   async checkClients(hasChanged = false): Promise<Violation[]> {
-    const term = await currentMasterTerm(this.#watch());
+    const term = await currentMasterTerm(this.#trial);
     if (this.#servedTerms.has(term.id) || (term.isFirst && !hasChanged)) return [];
-    const group = this.#watch();
-    const master = await listedMasterOf(group);
-    this.#clientsObstacle = await whyClientsAreNotServed(group, master);
+    const trial = this.#trial;
+    const master = await trial.listedMaster();
+    this.#clientsObstacle = await whyClientsAreNotServed(trial, master);
     if (this.#clientsObstacle !== null) return [];
-    await ensureReaderGroupsExist(group, master);
-    const probes = await checkApplication(group, master, () => `${applicationName}${++this.#applications}`);
-    // The slow reader relies on ordinary sends and pulls, and would only time out where the application has failed.
+    await ensureReaderGroupsExist(trial, master);
+    const probes = await checkApplication(trial, master, () => `${applicationName}${++this.#applications}`);
     const hasFailed = probes.some(({ unexpected }) => unexpected.length > 0);
-    if (hasFailed) this.leavesOut('slow readers, because the requests of an application failed');
-    const others = hasFailed ? [] : await checkSlowReader(group, master.address);
-    if (term.id !== (await currentMasterTerm(group)).id) {
+    const others: Violation[] = [];
+    for (const check of auditChecks.filter(({ followsApplication }) => followsApplication)) {
+      if (hasFailed) trial.leavesOut(`whether ${check.expects}, because the requests of an application failed`);
+      else others.push(...(await runCheck(trial, check)));
+    }
+    if (term.id !== (await currentMasterTerm(trial)).id) {
       this.#clientsObstacle = 'the master changed meanwhile';
       return [];
     }
     this.#servedTerms.add(term.id);
-    return [...probes.flatMap(this.#judged), ...others];
+    return [...probes.flatMap((probe) => trial.judge(probe)), ...others];
   }
 
   /** Says in the report if the last call of `checkClients` could not use the master. */
   noteUncheckedClients(): void {
     if (this.#clientsObstacle !== null)
-      this.leavesOut(`the requests of an application, because ${this.#clientsObstacle}`);
+      this.#trial.leavesOut(`the requests of an application, because ${this.#clientsObstacle}`);
   }
 
   /**
@@ -156,40 +145,12 @@ export class GroupAudit {
    * @param after the faults that preceded the comparison
    */
   async compareReplicas(after: string, readsEpochs = true): ReturnType<typeof compareReplicas> {
-    const group = this.#watch();
-    const comparison = await compareReplicas(group, after, { readsEpochs });
+    const trial = this.#trial;
+    const comparison = await compareReplicas(trial, after, { readsEpochs });
     const { obstacle } = comparison;
-    if (obstacle !== undefined && replicasOf(group).length > 1)
-      this.leavesOut(`the logs and queues of the slaves, because ${obstacle}`);
+    if (obstacle !== undefined && trial.replicas.length > 1)
+      this.#trial.leavesOut(`the logs and queues of the slaves, because ${obstacle}`);
     return comparison;
-  }
-
-  /**
-   * Returns true if the master has the traffic's topic. A new master that could not copy the metadata tables lacks it,
-   * which some scenarios cause on purpose.
-   */
-  async hasTopic(masterAddress: string): Promise<boolean> {
-    const { observer, traffic } = this.#watch();
-    const isThere = traffic !== null && traffic.topic in (await observer.operator.topicConfigs(masterAddress));
-    if (!isThere) this.leavesOut('message lookups, because the master lacks their topic');
-    return isThere;
-  }
-
-  /** Says in the report, once, what was not checked and why. */
-  leavesOut(what: string): void {
-    if (this.#leftOut.has(what)) return;
-    this.#leftOut.add(what);
-    this.#watch().observe(auditNotes.notChecked, what, `not checked in the final audit: ${what}`);
-  }
-
-  #lookups(group: WatchedGroup, master: WatchedServer): Promise<readonly Violation[]>[] {
-    return [
-      checkLookupByKey(group),
-      checkLookupById(group, master),
-      checkSlaveQueueEnds(group, master.address),
-      checkLookupByTime(group, master.address),
-      checkChangedFilter(group, master.address).then(this.#judged),
-    ];
   }
 
   /**
@@ -197,15 +158,13 @@ export class GroupAudit {
    * check only once.
    */
   #readsRaftLogs(): boolean {
-    const group = this.#watch();
-    return (this.#hasRaftLogs ??= canRunCapabilityCheck(group, controllersOf(group), 'dledger-index-files'));
+    const trial = this.#trial;
+    return (this.#hasRaftLogs ??= canRunCapabilityCheck(trial, trial.controllers, 'dledger-index-files'));
   }
-
-  readonly #judged = (probe: SafetyProbeResult): readonly Violation[] => this.#watch().history.record(probe).violations;
 
   /** The brokers whose commit log exists on disk and was not wiped by a step. */
   get #logOwners(): LogOwner[] {
-    const kept = replicasOf(this.#watch()).filter(({ isWiped }) => !isWiped);
+    const kept = this.#trial.replicas.filter(({ isWiped }) => !isWiped);
     return kept.flatMap(({ name, logFolders: [commitLog] }) =>
       commitLog !== undefined && existsSync(commitLog) ? { name, commitLog } : [],
     );

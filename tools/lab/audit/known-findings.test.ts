@@ -64,3 +64,16 @@ test('no check depends on which implementation is under test', () => {
   assert.ok(files.length > 50);
   assert.deepEqual(asking, [], 'Use a capability of the target or a file in matrix/known-issues.');
 });
+
+test('an issue of the old release does not explain a violation on an upgraded broker', async () => {
+  await using scratch = await temporaryFolder();
+  writeFileSync(path.join(scratch.path, 'broker-a-0.conf'), 'enableControllerMode=true');
+  const skipped = { check: 'index' as never, id: 'time-lookup', fields: { storeTimes: 'equal' }, text: '', rows: [] };
+  const unexplainedOn = (release: string) =>
+    new KnownIssueFilter({
+      brokers: [apacheTarget('4.9.7'), apacheTarget('5.5.1')],
+      present: () => ({ master: 'broker-a-0', releases: { 'broker-a-0': release } }),
+      evidenceFolder: scratch.path,
+    }).unexplained([skipped]).length;
+  assert.deepEqual(['4.9.7', '5.5.1'].map(unexplainedOn), [0, 1]);
+});

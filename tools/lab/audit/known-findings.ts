@@ -1,8 +1,5 @@
-import { isLoss } from '../judge/checks.ts';
-import { isIssueLineLogged, hasIssueSettings } from '../judge/credit/issue-evidence.ts';
 import type { Violation } from '../judge/history/ledger.ts';
 import {
-  type AuditFinding,
   type FinalRestartTrigger,
   type KnownIssue,
   knownIssues,
@@ -11,17 +8,21 @@ import {
 import { activeBytemanRules } from '../faults/rule-files.ts';
 import { inheritedRelease, type Target } from '../targets/target.ts';
 import type { AuditEnding } from '../settings/endings.ts';
-import { matchesViolation } from '../../model/known-issues/signature.ts';
 import { readProcessEvidence } from './process-files.ts';
 import { KnownLosses } from './known-losses.ts';
 import type { RecordObservation } from '../trial/trial.ts';
-import { auditNotes } from './notes.ts';
+import type { BrokerReleases } from '../judge/history/reading.ts';
+import { attributeViolations } from '../judge/credit/credit.ts';
+import { auditNotes } from '../run/notes.ts';
+import { withServer } from '../judge/origins.ts';
 
 export type ExplainedViolation = Pick<Violation, 'check' | 'id' | 'count'>;
 
 export interface KnownIssueFilterOptions {
   /** The target of each broker, before and after an upgrade. */
   readonly brokers: readonly Target[];
+  /** What the brokers run now, for a violation that does not name its server. */
+  readonly present?: () => BrokerReleases;
   readonly evidenceFolder: string;
   /** Called once for each issue that is recognized. */
   readonly onIssue?: (issue: KnownIssue) => void;
@@ -93,18 +94,16 @@ export class KnownIssueFilter {
   }
 
   #issueOf(violation: Violation, after: AuditEnding | undefined): KnownIssue | undefined {
-    // Never match a loss here. A loss always fails the scenario, and is attributed to known issues message by message.
-    if (isLoss(violation)) return undefined;
-    const matches = (issue: KnownIssue, finding: AuditFinding) => {
-      const { log } = finding;
-      if (!matchesViolation(finding, violation) || finding.after?.every((ending) => ending !== after)) return false;
-      const processes = readProcessEvidence(this.#options.evidenceFolder);
-      return (
-        hasIssueSettings(issue, violation, processes) &&
-        (log === undefined || isIssueLineLogged(log, violation, processes))
-      );
-    };
-    return this.#issues.find((issue) => issue.audit?.findings?.some((finding) => matches(issue, finding)));
+    if (this.#issues.length === 0) return undefined;
+    const { present, evidenceFolder } = this.#options;
+    const seen = present === undefined ? violation : withServer(violation, present());
+    const [credit] = attributeViolations(
+      [seen],
+      { in: 'audit', after },
+      this.#issues,
+      readProcessEvidence(evidenceFolder),
+    );
+    return this.#issues.find(({ id }) => id === credit!.issues[0]);
   }
 }
 

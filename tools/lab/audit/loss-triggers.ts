@@ -1,6 +1,6 @@
 import type { FinalRestartTrigger } from '../../model/known-issues/known-issue.ts';
 import type { Trial } from '../trial/trial.ts';
-import { auditNotes } from './notes.ts';
+import { auditNotes } from '../run/notes.ts';
 
 /**
  * Returns true if the audit's final restarts must avoid the trigger of a known issue. A true result is also noted in

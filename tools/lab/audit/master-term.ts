@@ -1,5 +1,5 @@
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
-import type { WatchedGroup } from '../assertions/group/watched-group.ts';
+import type { Trial } from '../trial/trial.ts';
 
 /** The time in which one process is master without interruption. */
 export interface MasterTerm {
@@ -8,7 +8,7 @@ export interface MasterTerm {
   readonly isFirst: boolean;
 }
 
-export async function currentMasterTerm({ observer, name }: WatchedGroup): Promise<MasterTerm> {
+export async function currentMasterTerm({ observer, group: name }: Trial): Promise<MasterTerm> {
   await observer.pollAll();
   const master = await observer.master(name).catch(ignoreUnlessLabBug);
   const { history } = observer;

@@ -12,9 +12,10 @@ import { SteadyWrites } from './steady-writes.ts';
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import { damagedQueueViolations, queuesOfMaster } from './stored-queues.ts';
 import { failAndRestoreMaster } from './succession.ts';
-import { watchedGroup } from '../assertions/group/group-check.ts';
-import { checkRoutes } from './listed-routes.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
+import { checkStaleRoutes } from './listed-routes.ts';
+import { routeQueues } from '../assertions/checks/route-queues.ts';
+import { runCheck } from '../assertions/checks/check.ts';
 
 /** Time for the broker's timer service, which polls every 100 ms, to pick up new messages. */
 const timerPickupMs = 200;
@@ -69,7 +70,7 @@ export async function failRestartedMaster(trial: Trial, avoids: TriggerAvoidance
   await failAndRestoreMaster(trial, avoids);
   const lost = await writes.lost();
   await compareLogs(trial);
-  return [...lost, ...(await checkRoutes(watchedGroup(trial)))];
+  return [...lost, ...(await runCheck(trial, routeQueues)), ...(await checkStaleRoutes(trial))];
 }
 
 async function compareLogs(trial: Trial): Promise<void> {

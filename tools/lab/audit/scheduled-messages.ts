@@ -2,16 +2,14 @@ import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import { type Violation, violationsFromRows, repeatedRows, type SendRow } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 import { noteAcknowledged } from '../run/history-file.ts';
-import { hadClockJump } from './clock-jump.ts';
-import { changedTopicName } from './changes/changed-entries.ts';
-import { watchedGroup } from '../assertions/group/group-check.ts';
-import { replicasOf } from '../assertions/group/watched-group.ts';
 import { canRunCapabilityCheck } from './declared-capabilities.ts';
 import { FinalRestartMessages } from './ending-messages.ts';
 import { keyAndAlteration } from '../traffic/deliveries.ts';
 import { type DeliveryDelay, delayByLevel, delayByTimer } from '../traffic/sender.ts';
 import { DirectSender } from '../trial/direct-sender.ts';
 import { arrivalEvidence } from '../judge/history/messages-reading.ts';
+import { changedTopicName } from '../assertions/checks/changed-topic.ts';
+import { hadClockJump } from '../judge/history/clock-jump.ts';
 
 /** No other check sends to this queue. */
 const queueId = 3;
@@ -77,8 +75,7 @@ export class ScheduledMessages {
       this.#trial.within('switch'),
     );
     if (lost.length > 0) return lost;
-    const group = watchedGroup(this.#trial);
-    if (this.#wasInterrupted && !canRunCapabilityCheck(group, replicasOf(group), 'no-redelivery')) return [];
+    if (this.#wasInterrupted && !canRunCapabilityCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
     return violationsFromRows(
       'waiting',
       repeatedRows((await this.#read()).stored),

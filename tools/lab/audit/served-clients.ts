@@ -1,8 +1,10 @@
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { toTimelineServer, type WatchedGroup, type WatchedServer } from '../assertions/group/watched-group.ts';
 import { steadyPeriods } from '../judge/history/steady-periods.ts';
-import { changedTopicName } from './changes/changed-entries.ts';
+import type { ClusterServer } from '../cluster/cluster-server.ts';
+import type { Trial } from '../trial/trial.ts';
+import { changedTopicName } from '../assertions/checks/changed-topic.ts';
+import { toTimelineServer } from '../assertions/group/group-evidence.ts';
 
 /**
  * How long a healthy master may take to make a message readable. A master that must first time out an unresponsive
@@ -15,7 +17,7 @@ const deliveryMs = 3_000;
  * stored and delivered a test message. Many scenarios end with a group that correctly refuses or withholds messages.
  * The separate progress checks decide whether that is allowed.
  */
-export async function whyClientsAreNotServed(group: WatchedGroup, master: WatchedServer): Promise<string | null> {
+export async function whyClientsAreNotServed(group: Trial, master: ClusterServer): Promise<string | null> {
   const nowMs = Date.now();
   const period = steadyPeriods(group.observer.history, group.servers.map(toTimelineServer), nowMs).at(-1);
   const isSteady = period?.untilMs === nowMs && period.healthy.some(({ name }) => name === master.name);
@@ -25,7 +27,7 @@ export async function whyClientsAreNotServed(group: WatchedGroup, master: Watche
   return delivers === true ? null : 'the master does not accept and deliver messages';
 }
 
-async function deliversMessage({ name, observer }: WatchedGroup, { address }: WatchedServer): Promise<boolean> {
+async function deliversMessage({ group: name, observer }: Trial, { address }: ClusterServer): Promise<boolean> {
   const { operator } = observer;
   const topics = await operator.topicConfigs(address);
   // A new master may lack the audit's topic. In that case use the topic that every broker has under its own name. No

@@ -1,6 +1,6 @@
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import type { WatchedGroup } from '../assertions/group/watched-group.ts';
+import type { Trial } from '../trial/trial.ts';
 
 const pollMs = 250;
 
@@ -11,7 +11,7 @@ const pollMs = 250;
  * @param missing returns the items that a slave still lacks
  */
 export async function awaitSlaveCopy(
-  group: WatchedGroup,
+  group: Trial,
   what: string,
   missing: () => Promise<readonly unknown[]>,
 ): Promise<void> {

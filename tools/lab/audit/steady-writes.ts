@@ -5,10 +5,10 @@ import { groupEvidence } from '../assertions/messages/message-evidence.ts';
 import { noteAcknowledged } from '../run/history-file.ts';
 import { type BackgroundLoop, startFixedRateLoop } from '../traffic/loops.ts';
 import type { Trial } from '../trial/trial.ts';
-import { changedTopicName } from './changes/changed-entries.ts';
 import { FinalRestartMessages } from './ending-messages.ts';
 import { DirectSender } from '../trial/direct-sender.ts';
 import { arrivalEvidence } from '../judge/history/messages-reading.ts';
+import { changedTopicName } from '../assertions/checks/changed-topic.ts';
 
 /** No other check sends to this queue. */
 const queueId = 2;

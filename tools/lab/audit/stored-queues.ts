@@ -1,4 +1,3 @@
-import { watchedGroup } from '../assertions/group/group-check.ts';
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import { type Violation, violationsFromRows } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -30,7 +29,7 @@ export async function queuesOfMaster(trial: Trial, earlier: QueueOffsetRanges = 
       queues.set(`${topic}/${queue.queueId}`, { topic, queueId: queue.queueId, begin, end, isMissing: false });
   const unlisted = [...earlier].filter(([name, { end }]) => !queues.has(name) && end > 0);
   // A master cannot list the topics that it was not allowed to copy as a slave. It must still store their messages.
-  const isMissing = unlisted.length > 0 && !(await leavesOutCopiedTables(watchedGroup(trial)));
+  const isMissing = unlisted.length > 0 && !(await leavesOutCopiedTables(trial));
   for (const [name, { topic, queueId }] of unlisted) {
     const begin = await operator.minOffset(address, topic, queueId);
     const end = await operator.maxOffset(address, topic, queueId);

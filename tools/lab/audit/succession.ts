@@ -10,14 +10,14 @@ import { until } from '../../base/waiting/until.ts';
 import { isSettingTrue } from '../../base/input/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
 import { inAuditPhase } from './audit-phase.ts';
-import { changedTopicName } from './changes/changed-entries.ts';
-import { watchedGroup } from '../assertions/group/group-check.ts';
-import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
 import { type TriggerAvoidanceCheck, noteSkippedTrigger } from './loss-triggers.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { damagedQueueViolations, type QueueOffsetRanges, queuesOfMaster } from './stored-queues.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
+import { changedTopicName } from '../assertions/checks/changed-topic.ts';
+import { keyLookup } from '../assertions/checks/key-lookup.ts';
+import { runCheck } from '../assertions/checks/check.ts';
 
 const sends = 5;
 /**
@@ -52,7 +52,7 @@ export async function failOverTwice(trial: Trial, avoids: TriggerAvoidanceCheck)
     await replace(trial, master, fault);
     queues = await queuesOfMaster(trial, before);
     found.push(...damagedQueueViolations(before, queues, 'when another replica has taken over'));
-    found.push(...(await checkLookupByKey(watchedGroup(trial))));
+    found.push(...(await runCheck(trial, keyLookup)));
     await breakConnections(trial);
   }
   found.push(...(await writes.lost()));

@@ -1,11 +1,12 @@
+import type { AddressBook } from '../../../reference-impl/base/address.ts';
 import { createLog } from '../../../reference-impl/base/log.ts';
 import type { Release } from '../../../reference-impl/base/release.ts';
 import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
 import { clientOptionsForAccount } from '../access/account.ts';
-import type { Cluster } from './cluster.ts';
+import type { ClusterPlan } from './plan.ts';
 
 export function labClientOptions(
-  cluster: Cluster,
+  cluster: { readonly addressBook: AddressBook; readonly plan: ClusterPlan },
   namesrvAddrs: readonly string[],
   release: Release,
 ): BaseClientOptions {
@@ -15,6 +16,7 @@ export function labClientOptions(
     release,
     log: createLog('lab', 'error'),
     addressBook,
+    tls: plan.tls,
     ...clientOptionsForAccount(plan.account),
   };
 }

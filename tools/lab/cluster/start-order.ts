@@ -3,18 +3,20 @@ import { isSettingTrue } from '../../base/input/settings-file.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Observer } from './observer.ts';
 import type { PlannedProcess } from './plan.ts';
+import { isConfiguredMaster, roleModeOf } from './cluster-server.ts';
 
 /**
  * Groups processes into the three waves in which they start: controllers and NameServers; then each group's first
- * broker that is not a learner, which becomes its master; then the other brokers. The members of a DLedger group start
+ * broker that can be its master; then the other brokers. The members of a DLedger group start
  * together, because none can become leader alone. Other replicas must not start together: the first to register wins
  * the election, and a fixed-role slave that registers before its master finds the master only at its next registration.
  */
-export function startWaves(processes: readonly PlannedProcess[]): PlannedProcess[][] {
+export function startWaves<Process extends PlannedProcess>(processes: readonly Process[]): Process[][] {
   const groupOf = ({ servers }: PlannedProcess) => servers[0]!.member?.group.group;
+  const mayLead = ({ config }: PlannedProcess) =>
+    roleModeOf(config) === 'fixed' ? isConfiguredMaster(config) : !isSettingTrue(config.asyncLearner);
   const isFirst = (process: PlannedProcess) =>
-    process ===
-    processes.find((planned) => groupOf(planned) === groupOf(process) && !isSettingTrue(planned.config.asyncLearner));
+    process === processes.find((planned) => groupOf(planned) === groupOf(process) && mayLead(planned));
   const waves = Object.groupBy(processes, (process) =>
     groupOf(process) === undefined
       ? 0

@@ -2,24 +2,24 @@ import { test } from 'node:test';
 import path from 'node:path';
 import { globSync, readFileSync } from 'node:fs';
 import assert from 'node:assert/strict';
-import { type CheckName, checkClasses } from './checks.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { Judge } from './judge.ts';
 import { createProbeResult } from './probes.ts';
+import { invariants } from './invariant-table.ts';
 
 test('only the judge builds violations of safety checks', () => {
-  const exclude = ['tools/lab/judge/**', '**/*.{test,fixture}.ts', '**/fixture/**'];
+  const exclude = ['tools/lab/judge/**', 'tools/lab/assertions/checks/**', '**/*.{test,fixture}.ts', '**/fixture/**'];
   const builds =
     /(?:\b(?:violation|violationsFromRows|countedViolation|occurrenceViolations)\(\s*|\bcheck: )'([\w-]+)'/g;
   const named = globSync('{tools,steps}/**/*.ts', { cwd: projectRoot, exclude }).flatMap((file) =>
     Array.from(readFileSync(path.join(projectRoot, file), 'utf8').matchAll(builds), ([, check]) => ({
       file,
-      check: check as CheckName,
+      check,
     })),
   );
   assert.ok(named.length > 0);
   assert.deepEqual(
-    named.filter(({ check }) => checkClasses[check] === 'safety'),
+    named.filter(({ check }) => invariants[check as keyof typeof invariants]?.[0] === 'safety'),
     [],
   );
 });
@@ -55,9 +55,9 @@ test('each invariant of messages is raised in one file', () => {
 
 test('evidence of another time does not prove a check that its runner gave up on', () => {
   const judge = new Judge();
-  judge.next({ type: 'required', atMs: 1, checks: ['held-pull'] });
-  judge.next({ ...createProbeResult('long-poll', true), atMs: 2 });
+  judge.next({ type: 'required', atMs: 1, checks: ['queue-lock'] });
+  judge.next({ ...createProbeResult('queue-locks', true), atMs: 2 });
   assert.deepEqual(judge.unproved, []);
-  judge.next({ type: 'required', atMs: 3, checks: ['held-pull'], isAbandoned: true });
-  assert.deepEqual(judge.unproved, ['held-pull']);
+  judge.next({ type: 'required', atMs: 3, checks: ['queue-lock'], isAbandoned: true });
+  assert.deepEqual(judge.unproved, ['queue-lock']);
 });

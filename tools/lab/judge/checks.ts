@@ -1,90 +1,7 @@
 import type { FailureDetails, ViolatedInvariant } from '../../base/failure.ts';
+import { invariants } from './invariant-table.ts';
 
-/**
- * The class of every check.
- *
- * - `safety`: the settings forbid a violation under any timing. One observation fails the scenario, whatever the load
- * or a retry shows.
- * - `liveness`: something must happen by a deadline, or holds only while servers meet their timeouts. Overload can
- * cause a violation.
- *
- * Waits and assertions outside this table are liveness checks.
- */
-export const checkClasses = {
-  'no-acknowledged-loss': 'safety',
-  'acknowledged-in-sync-replicas': 'safety',
-  'given-out-stays': 'safety',
-  'one-value-per-place': 'safety',
-  'nothing-invented': 'safety',
-  'exactly-once': 'safety',
-  'order-within-queue': 'safety',
-  'consumed-in-order': 'safety',
-  'queue-lock': 'safety',
-  filter: 'safety',
-  'filter-position': 'safety',
-  contents: 'safety',
-  'one-master-per-epoch': 'safety',
-  'master-epoch-monotone': 'safety',
-  'clean-election': 'safety',
-  'confirm-offset-monotone': 'safety',
-  'broker-ids': 'safety',
-  'controller-commits': 'safety',
-  'one-vote-per-term': 'safety',
-  'replication-frames': 'safety',
-  'oversized-refused': 'safety',
-  flushed: 'safety',
-  'log-kept': 'safety',
-  'replica-log': 'safety',
-  'replica-queues': 'safety',
-  'held-pull': 'safety',
-  application: 'safety',
-  'rolled-back-never': 'safety',
-  'timer-not-early': 'safety',
-  'chosen-queue': 'safety',
-  'retry-topic': 'safety',
-  'retry-pause': 'safety',
-  'program-unconfirmed': 'safety',
-  'program-duplicates': 'safety',
-
-  'epochs-equal': 'liveness',
-  'replica-topics': 'liveness',
-  restart: 'liveness',
-  recovery: 'liveness',
-  failover: 'liveness',
-  rejoin: 'liveness',
-  'write-progress': 'liveness',
-  'consumer-progress': 'liveness',
-  'operator-changes': 'liveness',
-  'group-progress': 'liveness',
-  'sync-state-set': 'liveness',
-  routes: 'liveness',
-  'stale-routes': 'liveness',
-  'slave-ends': 'liveness',
-  index: 'liveness',
-  'stored-queues': 'liveness',
-  'committed-delivered': 'liveness',
-  'committed-once': 'liveness',
-  'timer-delivered': 'liveness',
-  'recalled-never': 'liveness',
-  'timer-once': 'liveness',
-  waiting: 'liveness',
-  'pop-delivered': 'liveness',
-  'retry-delivered': 'liveness',
-  'pop-acknowledged': 'liveness',
-  'pop-invisible': 'liveness',
-  'no-skip': 'liveness',
-  'controller-log': 'liveness',
-  election: 'liveness',
-  settings: 'liveness',
-  'asked-in-time': 'liveness',
-  'application-progress': 'liveness',
-  replies: 'liveness',
-  answers: 'liveness',
-  undisturbed: 'liveness',
-  'program-outage': 'liveness',
-} as const satisfies Record<string, 'safety' | 'liveness'>;
-
-export type CheckName = keyof typeof checkClasses;
+export type CheckName = keyof typeof invariants;
 
 /**
  * The kinds of loss. `queue`: stored messages are missing from their queue. `delivery`: consumers skipped stored
@@ -140,11 +57,11 @@ export function isMissingMessage(violation: Identified): boolean {
 }
 
 /**
- * Whether a violation is a safety violation, which timing cannot explain. A check that is not in `checkClasses`, such
+ * Whether a violation is a safety violation, which timing cannot explain. A check that is not in `invariants`, such
  * as that of a user's own step, counts as a safety check.
  */
 export function isSafetyViolation({ check, dependsOnTiming, isOvertaken }: ViolatedInvariant): boolean {
-  return (checkClasses[check as CheckName] !== 'liveness' || isOvertaken === true) && dependsOnTiming !== true;
+  return (invariants[check as CheckName]?.[0] !== 'liveness' || isOvertaken === true) && dependsOnTiming !== true;
 }
 
 export function violationsInFailure(failure: FailureDetails): ViolatedInvariant[] {

@@ -14,6 +14,9 @@ import { type ProbeReading, judgeProbe } from './probes.ts';
 import { type TablesReading, judgeMetadataTables } from './tables.ts';
 import { judgeTimeline } from './timeline.ts';
 import type { TimelineReading } from './history/timeline-reading.ts';
+import { type CheckReading, judgeCheck } from './observed-check.ts';
+import type { CheckRule } from './check-rule.ts';
+import { withServer } from './origins.ts';
 
 export type HistoryReading =
   | MessagesReading
@@ -22,6 +25,7 @@ export type HistoryReading =
   | TimelineReading
   | TablesReading
   | ProbeReading
+  | CheckReading
   | RequiredChecks
   | ProgramEvidence;
 
@@ -57,7 +61,13 @@ export class Judge {
   readonly #required = new Set<CheckName>();
   readonly #abandoned = new Set<CheckName>();
   readonly #checked = new Set<CheckName>();
+  readonly #rules = new Map<string, CheckRule>();
   #hasLoss = false;
+
+  /** Makes the judge able to decide the readings of these checks. */
+  learn(...rules: readonly CheckRule[]): void {
+    for (const rule of rules) this.#rules.set(rule.id, rule);
+  }
 
   /** The checks that have had data to examine, sorted. */
   get checked(): CheckName[] {
@@ -76,6 +86,13 @@ export class Judge {
 
   /** Judges a reading as if it were the next, without remembering it. */
   preview(reading: HistoryReading): Judgement {
+    const judgement = this.#judge(reading);
+    const { brokers } = reading;
+    if (brokers === undefined) return judgement;
+    return { ...judgement, violations: judgement.violations.map((violation) => withServer(violation, brokers)) };
+  }
+
+  #judge(reading: HistoryReading): Judgement {
     const reported = reading.skipsReported ? this.#reported : new Set<string>();
     const earlier = { reported, hasLoss: this.#hasLoss, foundMs: this.#foundMs, places: this.#places };
     if (reading.type === 'messages') return judgeMessages(reading, earlier);
@@ -83,6 +100,7 @@ export class Judge {
     if (reading.type === 'timeline') return judgeTimeline(reading);
     if (reading.type === 'tables') return judgeMetadataTables(reading);
     if (reading.type === 'probe') return judgeProbe(reading);
+    if (reading.type === 'check') return judgeCheck(reading, this.#rules);
     if (reading.type === 'recovery') return judgeRecovery(reading);
     return reading.type === 'replicas' ? judgeReplicas(reading) : judgeProgram(reading);
   }
@@ -143,8 +161,10 @@ export interface HistoryVerdict {
   readonly unproved: readonly CheckName[];
 }
 
-export function judgeHistory({ acknowledged, readings }: History): HistoryVerdict {
+/** @param rules those of the checks whose readings the history has */
+export function judgeHistory({ acknowledged, readings }: History, rules: readonly CheckRule[] = []): HistoryVerdict {
   const judge = new Judge();
+  judge.learn(...rules);
   const fates = new Map<string, MessageFate>(Array.from(acknowledged, (key) => [key, { class: 'unchecked' }]));
   const duplicates = new Set<string>();
   let lacksAnswer = false;

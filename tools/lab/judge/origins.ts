@@ -3,7 +3,7 @@ import { isLoss } from './checks.ts';
 import { type SendReceipt, type Violation, storingBrokerName } from './history/ledger.ts';
 import { masterTerms, controllerRecordsOfGroup, masterTermIndexAt } from './history/master-terms.ts';
 import type { TimedEvent } from './history/events.ts';
-import type { GroupEvidence } from './history/reading.ts';
+import type { GroupEvidence, BrokerReleases } from './history/reading.ts';
 
 type Group = Pick<GroupEvidence, 'history' | 'brokers'>;
 type Traits = ReadonlyMap<string, readonly LossTrait[]>;
@@ -94,4 +94,13 @@ function openFaults(history: readonly TimedEvent[]): string[] {
     else open.set(`${event.server} ${event.fault}`, `fault "${event.fault}" on ${event.server}`);
   }
   return [...open.values()];
+}
+
+/** Adds the broker that a violation is about, so that only an issue of that broker's release can explain it. */
+export function withServer(violation: Violation, { master, releases }: BrokerReleases): Violation {
+  const name = violation.fields?.process ?? master ?? '';
+  const release = releases[name];
+  return release === undefined || violation.server !== undefined
+    ? violation
+    : { ...violation, server: { name, release } };
 }

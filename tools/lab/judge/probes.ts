@@ -9,11 +9,6 @@ type Meaning = readonly [check: CheckName, afterCount: string, marks?: { readonl
 
 const probes = {
   'queue-locks': ['queue-lock', 'queues were assigned to a consumer while an orderly consumer held their lock'],
-  'changed-filter': ['filter', 'messages were delivered to restarted consumers whose new filter excludes them'],
-  'long-poll': [
-    'held-pull',
-    'messages did not reach a long-polling consumer, although other consumers could read them',
-  ],
   'application-responses': ['application', 'runs of an application got a wrong response'],
   'application-waits': ['application-progress', 'runs of an application were refused or waited in vain'],
   'log-files': ['log-kept', 'brokers discarded their whole log and copied it again'],

@@ -122,3 +122,14 @@ test('an outsider may win only an unclean election, and a missed poll blames nob
   assert.equal(violated([...before, set(3, failover)], {}, { allowsUnclean: true }), '');
   assert.equal(violated([...before, set(4, failover)]), '');
 });
+
+test('refusals for a second or more fail a healthy group, unless a fault or a changed setting explains them', () => {
+  const refusing = (refusedMs: readonly number[]) => ({
+    flows: [{ topic: 't', acknowledgedMs: seconds(0, 200), failedMs: [], beganMs: 5_000, refusedMs }],
+  });
+  const outage = refusing(seconds(101, 104));
+  assert.equal(violated([], outage), 'write-progress');
+  assert.equal(violated([], refusing([101_000, 101_500])), '');
+  assert.equal(violated([dies('namesrv-0')], outage), '');
+  assert.equal(violated([], { ...outage, reconfiguredMs: 100_000 }), '');
+});

@@ -9,9 +9,10 @@ import { HistoryWriter } from './history-file.ts';
 import { assertNoViolations } from './violations.ts';
 import { type SafetyProbeResult, createProbeResult } from '../judge/probes.ts';
 import { Listeners } from '../../base/listeners.ts';
+import type { CheckRule } from '../judge/check-rule.ts';
 
 type Without<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never;
-type Untimed = Without<HistoryReading, 'atMs'>;
+export type UntimedReading = Without<HistoryReading, 'atMs'>;
 type Polled = Without<HistoryReading, 'atMs' | 'wait'>;
 
 /** The last reading of a wait for messages. */
@@ -45,7 +46,11 @@ export class HistoryRecorder {
     return this.#judge.reported;
   }
 
-  record(untimed: Untimed): Judgement {
+  learn(rule: CheckRule): void {
+    this.#judge.learn(rule);
+  }
+
+  record(untimed: UntimedReading): Judgement {
     const reading = { atMs: Date.now(), ...untimed };
     this.#writer.append(reading);
     const judgement = this.#judge.next(reading);

@@ -1,6 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { changedTopicName } from '../audit/changes/changed-entries.ts';
 import { plannedAddress, type PlannedServer } from '../cluster/plan-servers.ts';
 import { assertBrokerIdsSupported } from '../targets/support.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -10,6 +9,7 @@ import { clusterHostsFileText } from './hosts.ts';
 import { type JavaClient, prepareJavaClient } from './java-client.ts';
 import { writeToolsAccount } from '../access/tools-account.ts';
 import { mqadminOutputDifferences, type BrokerPairState, mqadminCommands } from './mqadmin-output.ts';
+import { changedTopicName } from '../assertions/checks/changed-topic.ts';
 
 interface ToolsOptions {
   readonly trial: Trial;

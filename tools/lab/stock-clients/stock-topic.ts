@@ -16,8 +16,8 @@ export const stockGroup = defaultProgramNames.group;
  * so that a failover cannot lose it.
  */
 export async function createStockTopic(trial: Trial): Promise<void> {
-  const { operator, options, replicas } = trial;
-  const successors = options.topology.brokers[0]!.roles === 'fixed' ? [] : replicas;
+  const { operator, mode, replicas } = trial;
+  const successors = mode === 'fixed' ? [] : replicas;
   const { topicName } = stockTopic;
   const master = plannedAddress(await trial.master());
   await operator.createTopic(master, stockTopic);

@@ -75,7 +75,7 @@ function withClause(thrown: unknown, clause: string): Error {
  */
 function electionFacts(trial: Trial): ElectionFacts | null {
   const { cluster, controllers, group, mode, replicas } = trial;
-  const lost = trial.faults.ofMasters.findLast(({ server }) => replicas.includes(server));
+  const lost = trial.faults.ofMasters.findLast(({ server }) => trial.isReplica(server));
   if (lost === undefined && mode === 'elected') return null;
   const master = lost?.server ?? replicas[0]!;
   const settings = cluster.configOf(master);

@@ -302,8 +302,9 @@ async function slaves(trial: Trial): Promise<Servers> {
   return stoppedFixedMaster(trial) === undefined ? await trial.slaves() : trial.running;
 }
 
-function faultySlaves({ faults, replicas }: Trial): Servers {
-  return faults.open.filter((server) => replicas.includes(server) && !faults.of(server).wasMaster);
+function faultySlaves(trial: Trial): Servers {
+  const { faults } = trial;
+  return faults.open.filter((server) => trial.isReplica(server) && !faults.of(server).wasMaster);
 }
 
 function faultyControllers({ controllers, faults }: Trial): Servers {

@@ -9,9 +9,9 @@ export async function assertReportsBacklog(site: Site, load: Load): Promise<void
   for (const group of site.groups(false)) {
     const { name, address } = await site.servingMaster(group);
     for (const { topic, consumerGroup } of load.consumers) {
-      const queues = await site.operator.topicStats(address, topic);
+      const queues = await site.cluster.operator.topicStats(address, topic);
       const stored = queues.reduce((sum, queue) => sum + queue.maxOffset, 0);
-      const progress = await site.operator.consumeStats(address, consumerGroup, topic);
+      const progress = await site.cluster.operator.consumeStats(address, consumerGroup, topic);
       const reported = progress.queues.reduce((sum, queue) => sum + queue.brokerOffset, 0);
       if (reported < stored)
         throw new ConditionFailure(`${name} reports ${reported} messages for ${consumerGroup}, but has ${stored}.`);

@@ -9,6 +9,7 @@ import { knownRegressions } from '../../suite/report/known-issues.ts';
 import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
 import { readRequirements } from '../../suite/report/scenarios/requirements.ts';
 import { issuesRemainingAfterFixes, knownIssues } from './known-issue.ts';
+import { symptomsIn } from './symptom.ts';
 
 const families = readRequirements();
 
@@ -55,10 +56,9 @@ test('every id, check and field that an issue refers to is in the source of the 
     (file) => !/\.(test|fixture)\.ts$/.test(file),
   );
   const source = files.map((file) => readFileSync(path.join(projectRoot, file), 'utf8')).join('\n');
-  const signatures = [
-    ...knownIssues().flatMap(({ shows = [] }) => shows.flatMap(({ failure }) => failure)),
-    ...knownIssues().flatMap(({ audit }) => audit?.findings ?? []),
-  ];
+  const signatures = knownIssues()
+    .flatMap((issue) => symptomsIn(issue, 'scenario').concat(symptomsIn(issue, 'audit')))
+    .flatMap(({ failure }) => failure);
   const patterns = [
     ...signatures.flatMap(({ id = [] }) => id).map((id) => String.raw`\b(id: |id = .*|return )'${id}'`),
     ...signatures
@@ -69,7 +69,7 @@ test('every id, check and field that an issue refers to is in the source of the 
       ),
     ...signatures
       .flatMap(({ fields = {} }) => Object.keys(fields))
-      .map((name) => String.raw`\bfields: .*[{,] ${name}\b`),
+      .map((name) => String.raw`\bfields: .*[{,]\s+${name}\b`),
   ];
   assert.ok(patterns.length > 30);
   assert.deepEqual(

@@ -13,13 +13,7 @@ import { unknownRepairScope } from '../procedures/instructions.ts';
 import { suggestedProceduresSchema } from '../procedures/procedure.ts';
 import { withProcedures } from '../procedures/references.ts';
 import { type AdviceBasis, adviceBasisSentence } from './advice-basis.ts';
-import {
-  logPeriod,
-  lossMechanism,
-  simulatedSignSchema,
-  failureSignatureSchema,
-  violationSignature,
-} from './signature.ts';
+import { symptomSchema } from './symptom.ts';
 
 /** The kinds of harm that an issue can cause, most severe first. */
 export const harmLevels = {
@@ -46,62 +40,12 @@ const releaseRange = z.string().regex(/^((>=|<=)?\d+\.\d+\.\d+( \|\| | |$))+$/, 
   error: mustBeMessage('a range of releases such as ">=5.0.0 <=5.5.1"'),
 });
 
-/**
- * A regular expression that a server's log must match. For a failure that concerns messages, the log of each broker
- * that stored them must match, within seconds of the first message. For a process that exited, that process's log must
- * match. Otherwise any server's log may match.
- */
-const log = textSchema.optional();
-
-/** One symptom of an issue. All given fields must match. */
-const symptomSchema = z
-  .strictObject({
-    log,
-    /**
-     * Describes which messages the issue loses; a symptom without this field cannot explain a loss. The symptom's other
-     * failures count as consequences of the loss, and are explained only in a scenario in which the loss occurred.
-     */
-    loses: lossMechanism.optional(),
-    /**
-     * Explains messages that were delivered and later disappeared. It is the period in the log of the storing broker
-     * during which that broker could deliver messages too early.
-     */
-    delivered: logPeriod.optional(),
-    /** The ids of the scenarios in which the symptom appears. The id of a scenario outline selects all of its rows. */
-    scenarios: z.array(textSchema).min(1).optional(),
-    /** Phrases that identify the scenario steps that fail because of the issue. */
-    steps: z.array(textSchema).min(1).optional(),
-    /** The failure must match one of these signatures. */
-    failure: z.array(failureSignatureSchema).min(1),
-    /**
-     * Settings that replace `hits.settings` for this symptom. They are needed when a scenario observes the defect with
-     * settings under which it does less harm.
-     */
-    settings: z.record(z.string(), scalar).optional(),
-    /** True if the symptom depends on a race, so that a passing scenario does not disprove it. */
-    sometimes: z.boolean().optional(),
-    /** True if the issue's Byteman rules do not remove this symptom. A source patch must remove every symptom. */
-    despiteFix: z.boolean().optional(),
-  })
-  .refine(
-    ({ log, loses, delivered, scenarios, steps }) => (log ?? loses ?? delivered ?? (scenarios && steps)) !== undefined,
-    {
-      error: 'needs "log", "loses", "delivered", or "scenarios" and "steps"',
-    },
-  );
-
 /** The `trigger` of the issues that any failover causes, including a planned one. */
 export const failoverTrigger = 'a master is replaced';
 
 /** The actions during the final audit's restarts that can trigger a known data loss. */
 const endingTriggers = ['disconnected-master', 'writes-during-shutdown', 'timers-during-restart'] as const;
 export type FinalRestartTrigger = (typeof endingTriggers)[number];
-
-const auditFinding = violationSignature.required({ check: true }).extend({
-  log,
-  /** If set, the finding matches only after one of these kinds of final restart. */
-  after: z.array(z.enum(['planned', 'killed', 'succession'])).optional(),
-});
 
 const issueFile = z.strictObject({
   /** One sentence about the effect on the user. */
@@ -224,16 +168,9 @@ const issueFile = z.strictObject({
    * the conditions in `hits`.
    */
   shows: z.array(symptomSchema).optional(),
-  /** The signs by which a simulated search recognizes the issue. */
-  signs: z.array(simulatedSignSchema).min(1).optional(),
   /** How the final audit of every scenario treats the issue. Only for issues of brokers. */
   audit: z
     .strictObject({
-      /**
-       * Violations that are reported as this issue, after which the audit continues. A message
-       * loss is never listed here.
-       */
-      findings: z.array(auditFinding).optional(),
       /**
        * An action of the audit that is postponed to the end, because it triggers the issue and would invalidate other
        * checks.
@@ -255,8 +192,6 @@ const issueFile = z.strictObject({
   note: textSchema.optional(),
 });
 
-export type IssueSymptom = z.output<typeof symptomSchema>;
-export type AuditFinding = z.output<typeof auditFinding>;
 export type KnownIssue = { readonly id: string } & Readonly<z.output<typeof issueFile>>;
 
 const folder = path.join(projectRoot, 'matrix/known-issues');

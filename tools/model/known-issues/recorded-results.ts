@@ -91,6 +91,8 @@ const resultLine = z.strictObject({
    * scenario it occurred.
    */
   findings: z.array(z.string()).optional(),
+  /** The failures that known issues explain, in the same form. Absent in results of judges before version 6. */
+  credited: z.array(z.string()).optional(),
   /** Why the scenario failed, or has no result. */
   reason: z.string().optional(),
   /** The version of the judge, the code that decides the verdicts. */

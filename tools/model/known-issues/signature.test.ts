@@ -11,6 +11,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { assertNoViolations, failureWithConsequence } from '../../lab/run/violations.ts';
 import { knownIssues } from './known-issue.ts';
 import { failureParts, matchesFailurePart } from './signature.ts';
+import { symptomsIn } from './symptom.ts';
 
 async function thrownBy(run: () => Promise<unknown>): Promise<ConditionFailure> {
   return await run().then(
@@ -41,9 +42,9 @@ const timeout = (id: string, fields = {}) =>
 function issuesFor(thrown: unknown): string[] {
   const parts = failureParts(failureDetails(thrown));
   return knownIssues()
-    .filter(({ shows = [] }) =>
+    .filter((issue) =>
       parts.every((part) =>
-        shows.some(
+        symptomsIn(issue, 'scenario').some(
           ({ scenarios, failure }) =>
             scenarios === undefined && failure.some((pattern) => matchesFailurePart(pattern, part)),
         ),

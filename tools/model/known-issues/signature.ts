@@ -11,7 +11,7 @@ import { textSchema } from '../../base/input/settings-file.ts';
 
 const anyOf = z.array(textSchema).min(1);
 
-export const violationSignature = z.strictObject({
+const violationSignature = z.strictObject({
   /** The names of the checks that match, as they appear in `violations.json`. */
   check: anyOf.optional(),
   /** Ids of waits, assertions or violations. */
@@ -21,7 +21,7 @@ export const violationSignature = z.strictObject({
 });
 
 export const failureSignatureSchema = violationSignature.extend({
-  kind: z.enum(failureKinds),
+  kind: z.enum(failureKinds).default('violation'),
   /**
    * If true, the signature matches only if there was no unexpected failover and the final audit's restarts had not
    * begun.
@@ -66,29 +66,6 @@ export const lossMechanism = z
   })
   .refine((given) => Object.keys(given).length > 0, { error: 'needs a condition' });
 
-/** Describes how to recognize an issue in a simulated search, where no scenario triggers it deliberately. */
-export const simulatedSignSchema = z.strictObject({
-  failure: z.array(violationSignature).min(1),
-  /**
-   * Regular expressions that must all match the log of a single server. They show that the faulty behavior occurred.
-   */
-  log: z.array(textSchema).min(1),
-  /** If true, the server whose log matches must be the server that the violation names. */
-  ofDamaged: z.literal(true).optional(),
-  /**
-   * If set, only the log lines of this many most recent intervals between checks are searched. By default all lines are
-   * searched, because damage can stay latent.
-   */
-  checksBack: z.int().positive().optional(),
-  /** The settings that the server with the matching log must have. `null` means that the key is not set. */
-  settings: z.record(textSchema, z.union([textSchema, z.null()])).optional(),
-  /**
-   * Which lost messages the sign explains. By default, it explains only messages that are still in the master's log.
-   */
-  loses: lossMechanism.default({ traits: ['in-log'] }),
-});
-
-export type SimulatedSign = z.output<typeof simulatedSignSchema>;
 export type LogPeriod = z.output<typeof logPeriod>;
 export type LossMechanism = z.output<typeof lossMechanism>;
 

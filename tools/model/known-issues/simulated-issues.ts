@@ -7,26 +7,23 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { textSchema } from '../../base/input/settings-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from './known-issue.ts';
-import { simulatedSignSchema, type SimulatedSign } from './signature.ts';
+import { symptomSchema, symptomsIn } from './symptom.ts';
 
-export interface SimulatedIssue extends Pick<KnownIssue, 'id' | 'affected' | 'fixed'> {
-  readonly signs: readonly SimulatedSign[];
+export interface SimulatedIssue extends Pick<KnownIssue, 'id' | 'affected' | 'fixed' | 'shows'> {
   readonly unconfirmed?: true;
 }
 
 const unconfirmedFile = z.strictObject({
   title: textSchema,
   affected: textSchema,
-  signs: z.array(simulatedSignSchema).min(1),
+  shows: z.array(symptomSchema).min(1),
 });
 const folder = path.join(projectRoot, 'matrix/known-issues/unconfirmed');
 let issues: readonly SimulatedIssue[] | undefined;
 
 export function simulatedIssues(): readonly SimulatedIssue[] {
   return (issues ??= [
-    ...knownIssues().flatMap(({ id, affected, fixed, signs }) =>
-      signs === undefined ? [] : { id, affected, fixed, signs },
-    ),
+    ...knownIssues().filter((issue) => symptomsIn(issue, 'search').length > 0),
     ...globSync('*.yaml', { cwd: folder }).map(readUnconfirmed),
   ].sort((a, b) => (a.id < b.id ? -1 : 1)));
 }
@@ -37,6 +34,6 @@ export function simulatedIssuesOf(release: string, ruledOut: readonly string[]):
 }
 
 function readUnconfirmed(name: string): SimulatedIssue {
-  const { affected, signs } = readYaml(path.join(folder, name), unconfirmedFile);
-  return { id: path.parse(name).name, affected, fixed: null, signs, unconfirmed: true };
+  const { affected, shows } = readYaml(path.join(folder, name), unconfirmedFile);
+  return { id: path.parse(name).name, affected, fixed: null, shows, unconfirmed: true };
 }

@@ -7,7 +7,7 @@ import type { FailureCase } from './cases.ts';
 import { type ClientCell, isClientDisrupted } from './client-cells.ts';
 import { markAdviceFromSource, markAdviceAsProved } from '../../model/known-issues/advice-basis.ts';
 
-export function hasNoControllerMode({ roles = 'elected' }: FailureCase): boolean {
+export function hasNoControllerMode({ roles }: FailureCase): boolean {
   return roles !== 'elected';
 }
 
@@ -17,7 +17,7 @@ export function hasNoControllerMode({ roles = 'elected' }: FailureCase): boolean
  */
 export function classicWriteCauses({
   roles,
-  release = 'new',
+  release,
   group,
   hasMaster,
   kind,

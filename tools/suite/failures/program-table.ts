@@ -87,7 +87,7 @@ const ofMessages: ReadonlySet<string> = new Set<CheckName>([
  */
 function serverFinding({ check, summary, text }: ScenarioResult['broken'][number]): ProgramFinding[] {
   if (ofMessages.has(check) || isLoss({ check }) || !(check in checkDescriptions)) return [];
-  const [, symptom] = checkDescriptions[check as CheckName];
+  const [, symptom] = checkDescriptions[check]!;
   return [[true, symptom, `The server failed the check ${check}: ${toPrintableLine(summary ?? text)}.`]];
 }
 

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { mergeWithRerun } from '../conformance/verdict/confirm.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
@@ -9,6 +8,7 @@ import type { RunReport } from '../report/types.ts';
 import { publishableRun } from './publishable.ts';
 import { compactResult } from './record.ts';
 import { publishedReleases, worstResultsByScenario } from './standing.ts';
+import { auditNotes } from '../../lab/run/notes.ts';
 
 const passed = { ...scenarioWith('x'), commit: 'abc' };
 const late = failedStepWith([{ check: 'routes' }]);
@@ -64,6 +64,7 @@ test('a record tells the known issues of the steps from those of the audit, and 
     issues: ['a', 'b'],
     inAudit: ['b', 'c'],
     noted: ['c'],
+    credited: ['violation routes @ audit', 'violation routes @ step 1'],
   });
 });
 

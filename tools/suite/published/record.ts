@@ -1,8 +1,7 @@
 // Converts a report to the compact form of `matrix/results`.
-import { auditNotes } from '../../lab/audit/notes.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { numberedSteps, verdictOfSteps } from '../report/decide.ts';
-import { unexplainedFailureKeys } from '../report/findings.ts';
+import { creditedFailureKeys, unexplainedFailureKeys } from '../report/findings.ts';
 import { lastEndingBegun, lossOf } from '../report/loss.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import { stateOfStep } from '../report/statements/of-run.ts';
@@ -10,6 +9,7 @@ import { truncateWithEllipsis } from '../report/text/readable-json.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { isFlaky, verdictReasonText } from '../report/verdict.ts';
 import { hasUnexplainedMissing } from './failed-checks.ts';
+import { auditNotes } from '../../lab/run/notes.ts';
 
 const reasonLengthMax = 300;
 
@@ -27,6 +27,7 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
   const inAudit = [...issuesOf(true).union(new Set(noted)).difference(issuesOf(false))];
   const { answer, parts } = lossOf(result);
   const ending = lastEndingBegun(result);
+  const credited = creditedFailureKeys(result);
   const isExplained = verdict === 'pass' || verdict === 'deviates';
   return {
     scenario: key,
@@ -45,6 +46,7 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
     ...(result.messages?.allowed ? { allowed: result.messages.allowed } : {}),
     ...(isFlaky(result) ? { flaky: true } : {}),
     ...(verdict === 'fail' ? { findings: unexplainedFailureKeys(result) } : {}),
+    ...(credited.length === 0 ? {} : { credited }),
     ...(isExplained ? {} : { reason: truncateWithEllipsis(verdictReasonText(result), reasonLengthMax) }),
     ...(judge === undefined ? {} : { judge }),
     ...(verbs === undefined ? {} : { verbs: String(verbs) }),

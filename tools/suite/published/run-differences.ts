@@ -1,6 +1,5 @@
 // Lists how two runs differ. The gate's comparison decides what is worse, with the first run as the baseline.
 import { SetupError } from '../../base/errors.ts';
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { matchesEarlierLoss, lossOf, lossText } from '../report/loss.ts';
 import { failedStep } from '../report/text/reason.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
@@ -12,6 +11,7 @@ import { baselineOfRun, withBaselineComparison } from './compare.ts';
 import { scenarioOutcome } from '../report/run-verdict.ts';
 import { type Outcome, worstOutcome } from '../../base/verdict.ts';
 import { resultText } from '../../base/text/result.ts';
+import { auditNotes } from '../../lab/run/notes.ts';
 
 export interface RunComparison {
   /** `undecided` if the second run is `worse` only because it lacks a result, or because of a loss that timing may explain. */

@@ -1,21 +1,16 @@
 // Says where to look for the cause of a failure. Clues never change a verdict.
 import { secondsText } from '../../base/text/units.ts';
-import { isIssueLineLogged, type ProcessEvidence, hasIssueSettings } from '../../lab/judge/credit/issue-evidence.ts';
-import { isLoss } from '../../lab/judge/checks.ts';
+import { type ProcessEvidence } from '../../lab/judge/credit/issue-evidence.ts';
+import { isLoss, violationsInFailure } from '../../lab/judge/checks.ts';
 import { type FaultName, faults } from '../../lab/faults/faults.ts';
 import type { KnownIssue } from '../../model/known-issues/known-issue.ts';
-import {
-  type FailurePart,
-  failureParts,
-  matchesFailurePart,
-  matchesViolation,
-} from '../../model/known-issues/signature.ts';
+import { type FailurePart, failureParts, matchesFailurePart } from '../../model/known-issues/signature.ts';
 import { explainingIssuesByStep } from './credit.ts';
-import { failureDetailsOfResult } from './failure-details.ts';
+import { failureDetailsOfResult, failureDetailsOfStep } from './failure-details.ts';
 import { failedStep } from './text/reason.ts';
 import type { ScenarioResult } from './types.ts';
 import { isProcessFault, type TimedEvent } from '../../lab/judge/history/events.ts';
-import { isScenarioInSymptom } from '../../lab/judge/credit/credit.ts';
+import { isScenarioInSymptom, attributeViolations } from '../../lab/judge/credit/credit.ts';
 
 interface ClueSources {
   readonly timeline: readonly TimedEvent[];
@@ -107,15 +102,11 @@ function resembles(
   if (parts.some((part) => signatures.some((signature) => matchesFailurePart(signature, part)))) return true;
   const step = failedStep(result);
   if (step === null) return false;
-  const isAuditFinding = (part: FailurePart) =>
-    issue.audit?.findings?.some(
-      (finding) =>
-        matchesViolation(finding, part) &&
-        hasIssueSettings(issue, part, processes) &&
-        (finding.log === undefined || isIssueLineLogged(finding.log, part, processes)),
-    );
+  const violations = step.kind === 'Hook' ? violationsInFailure(failureDetailsOfStep(step)) : [];
+  // The clue is about a release that should not have the issue.
+  const inAudit = attributeViolations(violations, { in: 'audit' }, [{ ...issue, affected: '*' }], processes);
   return (
-    explainingIssuesByStep(result, [issue], processes).has(step) || (step.kind === 'Hook' && parts.some(isAuditFinding))
+    explainingIssuesByStep(result, [issue], processes).has(step) || inAudit.some(({ issues }) => issues.length > 0)
   );
 }
 

@@ -39,6 +39,10 @@ const singleFailure = z.strictObject({
         check: z.string(),
         id: z.string().optional(),
         fields: fields.optional(),
+        server: z
+          .strictObject({ name: z.string(), release: z.string() })
+          .optional()
+          .describe('The broker on which the final audit saw it, and what that ran.'),
         dependsOnTiming: z
           .literal(true)
           .optional()

@@ -3,7 +3,7 @@ import { isLoss } from '../../lab/judge/checks.ts';
 import { failureParts } from '../../model/known-issues/signature.ts';
 import { failedSteps, isExplained, numberedSteps } from './decide.ts';
 import { failureDetailsOfResult, failureDetailsOfStep } from './failure-details.ts';
-import type { ScenarioResult } from './types.ts';
+import type { ScenarioResult, StepResult } from './types.ts';
 
 /**
  * Returns a key for each failure of a scenario that no known issue explains, in both of its runs. Equal failures have
@@ -11,7 +11,6 @@ import type { ScenarioResult } from './types.ts';
  * separately by place and size.
  */
 export function unexplainedFailureKeys(result: ScenarioResult): string[] {
-  const scenarioSteps = numberedSteps(result.steps);
   const unexplained = failedSteps(result.steps).filter(
     (step) => (step.verdict ?? 'fail') === 'fail' && !isExplained(step),
   );
@@ -19,12 +18,21 @@ export function unexplainedFailureKeys(result: ScenarioResult): string[] {
   // reads a message before it is lost depends on timing.
   const hasLoss = unexplained.some((step) => failureParts(failureDetailsOfStep(step)).some(isLoss));
   const distinct = unexplained.filter(({ awaitedLost }) => !(hasLoss && awaitedLost));
-  const ofSteps = distinct.flatMap((step) =>
-    keysAt(failureDetailsOfStep(step), step.kind === 'Hook' ? 'audit' : `step ${scenarioSteps.indexOf(step) + 1}`),
-  );
+  const ofSteps = distinct.flatMap((step) => keysOfStep(result, step));
   const ofRun =
     result.verdict !== 'fail' ? [] : ofSteps.length > 0 ? ofSteps : keysAt(failureDetailsOfResult(result), 'scenario');
   return [...new Set([...ofRun, ...(result.runs ?? []).flatMap(({ findings = [] }) => findings)])].sort();
+}
+
+/** The keys of the failures that known issues explain, so that the credit can be checked later. */
+export function creditedFailureKeys(result: ScenarioResult): string[] {
+  const credited = failedSteps(result.steps).filter(isExplained);
+  return [...new Set(credited.flatMap((step) => keysOfStep(result, step)))].sort();
+}
+
+function keysOfStep({ steps }: ScenarioResult, step: StepResult): string[] {
+  const place = step.kind === 'Hook' ? 'audit' : `step ${numberedSteps(steps).indexOf(step) + 1}`;
+  return keysAt(failureDetailsOfStep(step), place);
 }
 
 function findingWithoutLocation(finding: string): string {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { faultNames } from '../../lab/faults/faults.ts';
 import { scenarioAt } from '../conformance/scenario.fixture.ts';
 import { gateFaults, omittedGateFaultLines } from './gate-faults.ts';
 import type { ScenarioResult, Verdict } from './types.ts';
 import { runRemarks } from './verdict.ts';
+import { auditNotes } from '../../lab/run/notes.ts';
 
 function result(id: string, verdict: Verdict, planned: readonly string[], injected: readonly string[]): ScenarioResult {
   const observations = [{ what: auditNotes.faults, value: injected.join(), text: '', atMs: 0 }];

@@ -1,10 +1,10 @@
 // The release gate injects every kind of fault into every role. This file defines those pairs of role and fault, and
 // reports which of them a run left out.
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { connectionFaultNames, type FaultName, faultNames } from '../../lab/faults/faults.ts';
 import type { StepTraits } from '../../lab/settings/step-traits.ts';
 import type { ScenarioResult } from './types.ts';
 import { verdictWords } from './verdicts.ts';
+import { auditNotes } from '../../lab/run/notes.ts';
 
 export const gateTag = '@gate';
 

@@ -1,12 +1,12 @@
 import { lte, satisfies } from 'semver';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import type { ProcessEvidence } from '../../lab/judge/credit/issue-evidence.ts';
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { explainingIssuesByStep } from './credit.ts';
 import { failedSteps, failureFieldsOf, isExplained, worstVerdict } from './decide.ts';
 import type { ScenarioResult } from './types.ts';
 import { tableLines } from '../../base/text/table.ts';
 import { isScenarioInSymptom } from '../../lab/judge/credit/credit.ts';
+import { auditNotes } from '../../lab/run/notes.ts';
 
 /** The release that runs one role. `original` is true for Apache's own release, and false for a custom build. */
 export interface TargetRelease {

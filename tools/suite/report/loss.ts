@@ -2,13 +2,13 @@
 // use this module.
 import { deliveryWaitId } from '../../base/retry-rule.ts';
 import { countWithNoun } from '../../base/text/units.ts';
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { isSafetyViolation, lossKindOf, violationsInFailure, isMissingMessage } from '../../lab/judge/checks.ts';
 import { type AuditEnding, endingNames } from '../../lab/settings/endings.ts';
 import { failedSteps, numberedSteps } from './decide.ts';
 import { failureDetailsOfStep } from './failure-details.ts';
 import type { Loss, ScenarioResult } from './types.ts';
 import { wasOverloaded } from './verdict-of-error.ts';
+import { auditNotes } from '../../lab/run/notes.ts';
 
 export type LossPart = Loss['parts'][number];
 type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'messages'>;

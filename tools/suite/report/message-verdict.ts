@@ -10,9 +10,11 @@ import { failureDetailsOfStep } from './failure-details.ts';
 import { messageCountsText } from './text/message-account.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 import { type HistoryVerdict, judgeHistory, type History, type HistoryReading } from '../../lab/judge/judge.ts';
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { matchesViolation } from '../../model/known-issues/signature.ts';
+import { auditChecks } from '../../lab/assertions/checks/audit-checks.ts';
+import { auditNotes } from '../../lab/run/notes.ts';
+import { symptomsIn } from '../../model/known-issues/symptom.ts';
 
 /**
  * The tolerance for matching a finding to a step by time. Cucumber times steps with a monotonic clock, which can drift
@@ -27,7 +29,7 @@ const clockSkewMs = 100;
  */
 export function withMessageVerdict(result: ScenarioResult, history: History): ScenarioResult {
   if (history.acknowledged.size + history.readings.length === 0 && result.messages === undefined) return result;
-  const verdict = judgeHistory(history);
+  const verdict = judgeHistory(history, auditChecks);
   const { account: messages, fates, checked: checks } = verdict;
   const findings = newFindings(result, verdict.findings);
   const steps = withFindings(result.steps, findings);
@@ -63,7 +65,7 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
  * The types of reading that describe a broker group rather than its messages. Each such reading covers the whole run so
  * far, and so repeats earlier violations.
  */
-const ofGroup: ReadonlySet<HistoryReading['type']> = new Set(['timeline', 'tables', 'probe', 'replicas']);
+const ofGroup: ReadonlySet<HistoryReading['type']> = new Set(['timeline', 'tables', 'probe', 'check', 'replicas']);
 
 /**
  * Removes the findings about the broker group that are already reported: by a failed step, by a known issue that the
@@ -81,7 +83,11 @@ function newFindings(
   const isNoted = (violation: Violation) =>
     noted.length > 0 &&
     knownIssues().some(
-      ({ id, audit }) => noted.includes(id) && audit?.findings?.some((finding) => matchesViolation(finding, violation)),
+      (issue) =>
+        noted.includes(issue.id) &&
+        symptomsIn(issue, 'audit').some(({ failure }) =>
+          failure.some((signature) => matchesViolation(signature, violation)),
+        ),
     );
   return findings.filter(({ type, violation }, i) => {
     if (!ofGroup.has(type)) return true;

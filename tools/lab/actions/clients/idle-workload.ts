@@ -1,8 +1,7 @@
 import { until } from '../../../base/waiting/until.ts';
 import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { watchedGroup } from '../../assertions/group/group-check.ts';
-import { logEndOf } from '../../assertions/group/watched-group.ts';
+import { logEndOf } from '../../assertions/group/group-evidence.ts';
 
 /**
  * Pauses the workload, and waits until the commit log stops growing. Messages that the broker holds back, such as
@@ -13,7 +12,7 @@ export async function makeWorkloadIdle(trial: Trial): Promise<void> {
   const { name } = await trial.listedMaster();
   const ends: number[] = [];
   const isStill = async () => {
-    ends.push(await logEndOf(watchedGroup(trial), name));
+    ends.push(await logEndOf(trial, name));
     return ends.at(-1) === ends.at(-4);
   };
   await until('the log is idle', isStill, Boolean, { deadlineMs: trial.options.profile.deadlines.switch, pollMs: 400 });

@@ -31,7 +31,7 @@ export async function injectFaultIntoAll(
   await trial.with(ControllerRecordCheck).rememberBeforeFault();
   // Topics are not in the DLedger log, so wait until the followers have copied them. Even a stopped follower can return
   // as leader.
-  const hasDledgerTraffic = trial.hasTraffic && trial.options.topology.brokers[0]!.roles === 'dledger';
+  const hasDledgerTraffic = trial.hasTraffic && trial.mode === 'dledger';
   if (hasDledgerTraffic && (trial.faults.all.length === 0 || words.some(meansCurrentMaster)))
     await awaitTopicOnReplicas(trial);
   const areas = faults[fault].isOfLinks ? words.filter(isHostOrSitePhrase) : [];

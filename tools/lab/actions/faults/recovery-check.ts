@@ -6,8 +6,8 @@ import { describeRoleAndFault } from '../../cluster/fault-list.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { healEverything } from './heal-everything.ts';
 import { StoreDamageInjector } from './store-damage.ts';
-import { GroupTimelineCheck } from '../../assertions/group/group-check.ts';
 import { assertNoViolations } from '../../run/violations.ts';
+import { TimelineCheck } from '../../assertions/group/timeline-check.ts';
 
 export const recoveryCheckStep = 'the group recovers with equal replicas and every protected message';
 
@@ -41,7 +41,7 @@ export class RecoveryCheck {
     this.after = after;
     trial.with(DueMessageWatcher).scan();
     // Check the timeline before healing, which would hide that the group made no progress while the faults lasted.
-    assertNoViolations(trial.with(GroupTimelineCheck).timelineSoFar(), trial.options.evidenceFolder);
+    assertNoViolations(trial.with(TimelineCheck).timelineSoFar(), trial.options.evidenceFolder);
     await healEverything(trial);
     const atMs = Date.now();
     // Compare the replicas before the workload resumes, because new messages can make a damaged slave leave the
@@ -50,7 +50,7 @@ export class RecoveryCheck {
     workload.resume();
     await workload.awaitAcknowledged();
     await messages.assertKeptSoFar({ after });
-    assertNoViolations(trial.with(GroupTimelineCheck).timeline(), trial.options.evidenceFolder);
+    assertNoViolations(trial.with(TimelineCheck).timeline(), trial.options.evidenceFolder);
     this.logEnd = logEnd;
     trial.with(DueMessageWatcher).noteReplicated(logEnd);
     trial.with(LogExpiry).noteChecked(atMs, logEnd);

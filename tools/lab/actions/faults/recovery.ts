@@ -4,8 +4,6 @@ import path from 'node:path';
 import { assert } from '../../../../reference-impl/base/assert.ts';
 import { ControllerRecordCheck } from '../../assertions/controllers/controller-record.ts';
 import { IdentityFile } from '../../assertions/controllers/identity-file.ts';
-import { watchedGroup } from '../../assertions/group/group-check.ts';
-import { existingLogFolders, replicasOf } from '../../assertions/group/watched-group.ts';
 import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
 import { assertLogsConverge, logFolder } from '../../assertions/replication/replica-logs.ts';
 import { assertNoStaleRoutes } from '../../assertions/roles/stale-routes.ts';
@@ -21,6 +19,7 @@ import { injectFault, isAlive, uniqueByProcess } from './faults.ts';
 import { MachineFailures } from './lost-servers.ts';
 import { UnreplicatedWrites, unreplicatedWritesStep } from './unreplicated-writes.ts';
 import { removeOwnedAsync } from '../../machine/ownership.ts';
+import { existingLogFolders } from '../../assertions/group/group-evidence.ts';
 
 type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promise<void> | void;
 
@@ -152,7 +151,7 @@ async function loseData(trial: Trial, server: PlannedServer): Promise<void> {
   if (typeof data !== 'string') throw new ConditionFailure(`${server.name} has no data that could be lost.`);
   if (server.role === 'controller') await access(data);
   await removeOwnedAsync(data, 'private');
-  trial.wiped.add(server.name);
+  trial.cluster.server(server.name).isWiped = true;
   if (server.role === 'controller' && cluster.running('controller').length === 0) trial.epochsSinceMs = Date.now();
 }
 
@@ -161,7 +160,7 @@ async function loseStore(trial: Trial, server: PlannedServer, kept: readonly str
   const store = String(trial.cluster.configOf(server).storePathRootDir);
   for (const name of await readdir(store))
     if (!kept.includes(name)) await removeOwnedAsync(path.join(store, name), 'private');
-  trial.wiped.add(server.name);
+  trial.cluster.server(server.name).isWiped = true;
 }
 
 /**
@@ -169,7 +168,7 @@ async function loseStore(trial: Trial, server: PlannedServer, kept: readonly str
  * because the server would then be blamed for their loss.
  */
 function announceLossOfLog(trial: Trial, { name }: PlannedServer): void {
-  const withLog = replicasOf(watchedGroup(trial)).filter((replica) => existingLogFolders(replica).length > 0);
+  const withLog = trial.replicas.filter((replica) => existingLogFolders(replica).length > 0);
   const isLastCopy = withLog.length === 1 && withLog[0]!.name === name;
   const hasMessages = trial.activities.some(({ sends }) => sends.some(({ outcome }) => outcome === 'SEND_OK'));
   if (isLastCopy && hasMessages)
@@ -209,7 +208,7 @@ async function loseLog(trial: Trial, server: PlannedServer): Promise<void> {
   await access(folder);
   announceLossOfLog(trial, server);
   await removeOwnedAsync(folder, 'private');
-  trial.wiped.add(server.name);
+  trial.cluster.server(server.name).isWiped = true;
 }
 
 function loseIdentity(trial: Trial, server: PlannedServer): void {

@@ -110,7 +110,7 @@ export class StoreDamageInjector {
     this.onDamage.notify(server, damages);
     this.applied.push(...damages);
     this.#trial.hasDamagedEpochFile ||= damages.some(({ part }) => part === 'epoch file');
-    this.#trial.wiped.add(server.name);
+    this.#trial.cluster.server(server.name).isWiped = true;
     this.#trial.observe('damaged', server.name, `${server.name} starts with ${damageText(damages)}`);
     await this.#trial.cluster.mend(server);
   }

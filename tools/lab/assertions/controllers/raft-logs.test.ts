@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { isSafetyViolation } from '../../judge/checks.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
-import type { WatchedGroup } from '../group/watched-group.ts';
 import { conflictingControllers, divergentControllers } from './controller-logs.ts';
 import { firstDifferingIndex, type RaftEntry, readRaftLog } from './raft-logs.ts';
+import type { Trial } from '../../trial/trial.ts';
 
 async function logOf(terms: readonly number[], bodies: string): Promise<RaftEntry[]> {
   await using scratch = await temporaryFolder();
@@ -46,7 +46,7 @@ test('stale index units left by a truncation are not part of the log', async () 
 });
 
 /** Writes one controller's files for each log. A letter is an entry, and a bar follows the committed ones. */
-function groupWith(root: string, ...logs: readonly string[]): WatchedGroup {
+function groupWith(root: string, ...logs: readonly string[]): Trial {
   const controllers = logs.map((log, i) => {
     const folder = path.join(root, `c${i}`, `dledger-n${i}`);
     const bodies = log.replace('|', '');
@@ -57,11 +57,11 @@ function groupWith(root: string, ...logs: readonly string[]): WatchedGroup {
     );
     if (log.includes('|'))
       writeFileSync(path.join(folder, 'checkpoint'), `endIndex=9\ncommittedIndex=${log.indexOf('|') - 1}\n`);
-    const settings = [{ controllerStorePath: path.join(root, `c${i}`) }];
-    return { name: `c${i}`, role: 'controller', state: 'running', settings };
+    const currentSettings = { controllerStorePath: path.join(root, `c${i}`) };
+    return { name: `c${i}`, isRunning: true, currentSettings };
   });
   const history = new HistoryRecorder(root);
-  return { servers: controllers, brokenLinks: [], history, deadlines: { switch: 10_000 } } as unknown as WatchedGroup;
+  return { controllers, cluster: { brokenLinks: [] }, history, deadlines: { switch: 10_000 } } as unknown as Trial;
 }
 
 test('different committed entries are a safety violation, unless a controller has lost its data', async () => {
@@ -71,7 +71,7 @@ test('different committed entries are a safety violation, unless a controller ha
     (await divergentControllers(group)).map((controller) => [controller.check, isSafetyViolation(controller)]),
     [['controller-commits', true]],
   );
-  Object.assign(group.servers[0]!, { isWiped: true });
+  Object.assign(group.controllers[0]!, { isWiped: true });
   assert.deepEqual(await conflictingControllers(group), []);
 });
 

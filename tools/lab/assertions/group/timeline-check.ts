@@ -1,35 +1,28 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Violation } from '../../judge/history/ledger.ts';
-import { type WatchedGroup, progressDeadlineMs, timelineOf } from './watched-group.ts';
 import type { TimelineReading } from '../../judge/history/timeline-reading.ts';
 import { progressObligations } from '../../judge/progress.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { WorkloadCheck } from '../messages/workload-check.ts';
+import { progressDeadlineMs, timelineOf } from './group-evidence.ts';
 
 const pollMs = 500;
 
-interface TimelineOptions {
-  /** The group is not required to make progress before this time. */
-  readonly sinceMs?: number;
-  /**
-   * Called with the topics and servers that have yet to make progress, so that the caller can send a message to an idle
-   * topic.
-   */
-  readonly onAwaited?: (subjects: readonly string[]) => void;
-}
-
 /** Collects the data from which the judge checks a group's elections, consumer offsets and progress. */
 export class TimelineCheck {
-  readonly #watch: () => WatchedGroup;
-  readonly #options: TimelineOptions;
+  readonly #trial: Trial;
+  readonly #sinceMs: number;
   #judgedUntilMs = 0;
 
-  constructor(watch: () => WatchedGroup, options: TimelineOptions = {}) {
-    this.#watch = watch;
-    this.#options = options;
+  /** @param sinceMs the group is not required to make progress before this time */
+  constructor(trial: Trial, sinceMs = 0) {
+    this.#trial = trial;
+    this.#sinceMs = sinceMs;
   }
 
   /** Judges all elections, epochs and consumer offsets, and the progress that no earlier call has judged. */
   timeline(): readonly Violation[] {
-    const group = this.#watch();
+    const group = this.#trial;
     const { violations } = group.history.record(this.#reading(group));
     this.#judgedUntilMs = Date.now();
     return violations;
@@ -37,13 +30,13 @@ export class TimelineCheck {
 
   /** Like `timeline`, but records a reading only if it shows a violation. */
   timelineSoFar(): readonly Violation[] {
-    const group = this.#watch();
+    const group = this.#trial;
     return group.history.preview(this.#reading(group)).violations.length === 0 ? [] : this.timeline();
   }
 
   /** Judges only the elections and epochs. Use it after a failure, which may have stopped the group's progress. */
   elections(): readonly Violation[] {
-    const group = this.#watch();
+    const group = this.#trial;
     return group.history.record(timelineOf(group, null)).violations;
   }
 
@@ -54,7 +47,7 @@ export class TimelineCheck {
    */
   async outlastFaults(): Promise<void> {
     for (const startedMs = Date.now(); ; await delay(pollMs)) {
-      const group = this.#watch();
+      const group = this.#trial;
       const reading = this.#reading(group);
       const { violations, awaited = [] } = group.history.preview(reading);
       const { flows = [], rejoinMs = 0, stretch = 1 } = reading.progress ?? {};
@@ -70,7 +63,10 @@ export class TimelineCheck {
           group.history.record({ type: 'required', checks, isAbandoned: true });
         return group.history.require(...new Set(owed.map(({ check }) => check)));
       }
-      this.#options.onAwaited?.(awaited);
+      group.cluster.assertNoUnexpectedExit();
+      // An idle topic can show progress only if it gets a message.
+      const messages = group.with(WorkloadCheck);
+      if (messages.isStarted) messages.workload.sendTo(awaited);
     }
   }
 
@@ -78,7 +74,7 @@ export class TimelineCheck {
    * Reads the group's timeline since the last check. The period overlaps the previous reading, because a stall may have
    * begun before that reading ended.
    */
-  #reading(group: WatchedGroup): Omit<TimelineReading, 'atMs'> {
-    return timelineOf(group, Math.max(this.#options.sinceMs ?? 0, this.#judgedUntilMs - 2 * progressDeadlineMs(group)));
+  #reading(group: Trial): Omit<TimelineReading, 'atMs'> {
+    return timelineOf(group, Math.max(this.#sinceMs, this.#judgedUntilMs - 2 * progressDeadlineMs(group)));
   }
 }

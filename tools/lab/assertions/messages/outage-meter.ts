@@ -23,7 +23,7 @@ import { lastFaultMs, sendsFromSite } from './site-writes.ts';
 import { WorkloadCheck } from './workload-check.ts';
 import { keysOf } from '../../judge/history/ledger.ts';
 import { canAcknowledgeUnreplicated } from './durability.ts';
-import { GroupTimelineCheck } from '../group/group-check.ts';
+import { TimelineCheck } from '../group/timeline-check.ts';
 
 /**
  * The pace of the producers that measure an outage. `window` is so large that sends waiting for an unresponsive master
@@ -113,7 +113,7 @@ export class OutageMeter {
         `clients${site === null ? '' : ` in ${site}`} ${text}`,
       );
     }
-    await trial.with(GroupTimelineCheck).outlastFaults();
+    await trial.with(TimelineCheck).outlastFaults();
   }
 
   /** How long writes stopped before they resumed. Null if they did not. */
@@ -173,9 +173,8 @@ function isCutOffFromNewMaster({ cluster, group }: Trial, site: string | null, f
 }
 
 function failoverSince(trial: Trial, faultMs: number): Pick<Outage, 'failedOver' | 'acknowledgesEarly'> {
-  const { cluster, group, options, replicas, running } = trial;
+  const { cluster, group, mode: roles, replicas, running } = trial;
   const { history } = cluster.observer;
-  const { roles } = options.topology.brokers[0]!;
   if (roles === 'fixed') {
     const master = replicas[0]!;
     const isAlone = acknowledgesAlone(cluster.configOf(master), master.target.release);

@@ -29,7 +29,7 @@ export function faultDetectionTimeMs(trial: Trial): number {
     fixed: () => Math.max(ms('haHousekeepingInterval'), routeExpiryMs(trial)),
     dledger: () => leaderElectionMs,
   };
-  return byRoles[trial.options.topology.brokers[0]!.roles]() + steadyWritesMs;
+  return byRoles[trial.mode]() + steadyWritesMs;
 }
 
 /**
@@ -48,9 +48,9 @@ export function recoveryTimeLimitMs(trial: Trial): number {
 
 /** How long a fixed master stays in the routes after it has fallen silent. 0 if it has exited, or has no fault. */
 export function routeExpiryMs(trial: Trial): number {
-  const { cluster, options, replicas, faults } = trial;
+  const { cluster, mode, replicas, faults } = trial;
   const master = replicas[0]!;
-  if (options.topology.brokers[0]!.roles !== 'fixed') return 0;
+  if (mode !== 'fixed') return 0;
   const { state } = cluster.process(master.name);
   const isCutOff = cluster.links.some(({ from, fault }) => from === master.name && fault !== 'none');
   // Check that the fault is the master's own, because a fault of another server also cuts the master's link to that

@@ -8,7 +8,6 @@ import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { watchedGroup } from '../group/group-check.ts';
 
 const topic = 'SwitchlabReplies';
 const clientId = 'switchlab@requester';
@@ -25,7 +24,7 @@ const maxTries = 5;
 export async function assertReplyAfterReconnect(trial: Trial): Promise<void> {
   const { address } = await trial.listedMaster();
   await trial.operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
-  const options = watchedGroup(trial).clientOptions('new');
+  const options = trial.cluster.clientOptions('new');
   await using resources = new AsyncDisposableStack();
   const former = createRemotingClient(options);
   const present = createRemotingClient(options);

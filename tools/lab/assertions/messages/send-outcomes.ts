@@ -232,7 +232,7 @@ export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedSe
   const others = trial.replicas.filter((replica) => replica !== server);
   // Look only at the faults of other replicas: a leader that has stepped down and restarts still has its earlier
   // messages.
-  const alone = faults.all.findLast((fault) => others.includes(fault.server));
+  const alone = faults.all.findLast((fault) => others.some((other) => other === fault.server));
   if (alone === undefined)
     throw new ScenarioError('This step needs slaves that are down: add "When 2 slaves are killed".');
   const keys = new Set(sendAttemptsSince(trial, alone.doneMs).map(({ key }) => key));

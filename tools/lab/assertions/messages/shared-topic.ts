@@ -45,7 +45,7 @@ export class SharedTopic implements MessageSource, AsyncDisposable {
 
   constructor(trial: Trial) {
     this.#trial = trial;
-    this.#others = trial.options.topology.brokers.map(({ group }) => group).filter((group) => group !== trial.group);
+    this.#others = trial.cluster.groups.filter((group) => group !== trial.group);
   }
 
   async start(): Promise<void> {

@@ -37,8 +37,9 @@ export async function runSendOutcomeCheck(
 export const isOutcomeOfSlave = (outcome: string): boolean =>
   outcome === 'FLUSH_SLAVE_TIMEOUT' || outcome === 'SLAVE_NOT_AVAILABLE';
 
-function hasOnlyFaultySlaves({ faults, replicas }: Trial, master: string): boolean {
-  return faults.open.length > 0 && faults.open.every((server) => replicas.includes(server) && server.name !== master);
+function hasOnlyFaultySlaves(trial: Trial, master: string): boolean {
+  const { open } = trial.faults;
+  return open.length > 0 && open.every((server) => trial.isReplica(server) && server.name !== master);
 }
 
 function awaitsSlave(trial: Trial, master: string): boolean {

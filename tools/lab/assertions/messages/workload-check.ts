@@ -108,7 +108,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   async count(): Promise<{ counts: MessageKindCount[]; violations: readonly Violation[]; overload?: Inconclusive }> {
     const { violations, overload } = await this.#checkAll();
     const counts = this.workload.kinds.map((kind) => {
-      const keys = keysOf(this.workload.sends.filter((send) => send.kind === kind && send.outcome === 'SEND_OK'));
+      const keys = keysOf(this.workload.sendsOf(kind).filter(({ outcome }) => outcome === 'SEND_OK'));
       return { kind, acknowledged: keys.size, lost: keys.intersection(this.#trial.history.reported).size };
     });
     return { counts, violations, overload };
@@ -222,9 +222,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
  * With fixed roles, the masters of the other groups. They get the topics too, because an acting master forwards
  * messages to them.
  */
-function neighbours({ cluster, options }: Trial): PlannedServer[] {
-  const { brokers } = options.topology;
-  return brokers.every(({ roles }) => roles === 'fixed')
-    ? brokers.slice(1).map(({ group }) => cluster.replicas(group)[0]!)
-    : [];
+function neighbours({ cluster }: Trial): PlannedServer[] {
+  const firsts = cluster.groups.map((group) => cluster.replicas(group)[0]!);
+  return firsts.every(({ mode }) => mode === 'fixed') ? firsts.slice(1) : [];
 }

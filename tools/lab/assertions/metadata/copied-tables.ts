@@ -1,5 +1,4 @@
 import type { SubscriptionGroup } from '../../../../reference-impl/client/subscription-group.ts';
-import { watchedGroup } from '../group/group-check.ts';
 import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
@@ -124,7 +123,7 @@ export class MetadataCopyCheck {
    */
   async assertMissingWithoutAccount(master: PlannedServer): Promise<void> {
     const missing = await this.#missingFrom(master);
-    const refused = await whyCopyIsRefused(watchedGroup(this.#trial));
+    const refused = await whyCopyIsRefused(this.#trial);
     const text = `${master.name} lacks ${missing.length} of ${2 * count} topics and consumer groups; ${refused ?? 'nothing keeps slaves from copying them'}`;
     this.#trial.observe('missing', missing.length, text);
     if (missing.length < 2 * count || !refused?.includes(`${brokerAccountKey} is missing`))

@@ -1,16 +1,9 @@
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { innerClientAccount } from '../../access/account.ts';
-import { watchedGroup } from '../group/group-check.ts';
-import {
-  currentSettings,
-  isRunning,
-  replicasOf,
-  type WatchedGroup,
-  type WatchedServer,
-} from '../group/watched-group.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
+import type { ClusterServer } from '../../cluster/cluster-server.ts';
 
 const timeoutMs = 5_000;
 /**
@@ -23,9 +16,9 @@ export const brokerAccountKey = 'innerClientAuthenticationCredentials';
  * Requests each running broker's topics with the credentials of each other replica. Returns the first refusal, or null
  * if access control does not block copying.
  */
-export async function whyCopyIsRefused(group: WatchedGroup): Promise<string | null> {
-  const replicas = replicasOf(group);
-  for (const master of replicas.filter(isRunning))
+export async function whyCopyIsRefused(group: Trial): Promise<string | null> {
+  const replicas = group.replicas;
+  for (const master of replicas.filter(({ isRunning }) => isRunning))
     for (const slave of replicas.filter((replica) => replica !== master)) {
       const refusal = await refusalOf(group, master, slave);
       if (refusal !== null) return refusal;
@@ -36,7 +29,7 @@ export async function whyCopyIsRefused(group: WatchedGroup): Promise<string | nu
 /** Adds the cause to a failure about missing tables, if access control blocks copying. */
 export async function explainRefusedCopy(trial: Trial, thrown: unknown): Promise<unknown> {
   if (!(thrown instanceof ConditionFailure)) return thrown;
-  const refused = await whyCopyIsRefused(watchedGroup(trial)).catch(() => null);
+  const refused = await whyCopyIsRefused(trial).catch(() => null);
   return refused === null
     ? thrown
     : new ConditionFailure(`${refused}.\n${thrown.message}`, {
@@ -47,11 +40,11 @@ export async function explainRefusedCopy(trial: Trial, thrown: unknown): Promise
       });
 }
 
-async function refusalOf(group: WatchedGroup, master: WatchedServer, slave: WatchedServer): Promise<string | null> {
-  const account = innerClientAccount(currentSettings(slave));
+async function refusalOf(group: Trial, master: ClusterServer, slave: ClusterServer): Promise<string | null> {
+  const account = innerClientAccount(slave.currentSettings);
   // Connect from the brokers' address, which may be on an allow list, not from that of the lab's clients.
   const client = createRemotingClient({
-    ...group.clientOptions('new'),
+    ...group.cluster.clientOptions('new'),
     account,
     localAddress: undefined,
   });

@@ -11,7 +11,10 @@ import { fetchLogOffsetRange } from './log-files.ts';
 export const singleQueueTopic = 'SwitchlabSingleQueue';
 const copiedMessages = 3;
 
-export async function createSingleQueue(trial: Trial, brokers = trial.cluster.running('broker')): Promise<void> {
+export async function createSingleQueue(
+  trial: Trial,
+  brokers: readonly PlannedServer[] = trial.cluster.running('broker'),
+): Promise<void> {
   const config = { topicName: singleQueueTopic, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
   await Promise.all(
     brokers.map((broker) =>

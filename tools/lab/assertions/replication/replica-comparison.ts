@@ -17,18 +17,12 @@ import { WorkloadCheck } from '../messages/workload-check.ts';
 import { awaitGroupOnline } from '../roles/group.ts';
 import { judgeReplicas, type SlaveReading, type ReplicasReading } from '../../judge/replicas.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
-import {
-  existingLogFolders,
-  isFaultFree,
-  logEndOf,
-  type WatchedGroup,
-  type WatchedServer,
-  replicasOf,
-} from '../group/watched-group.ts';
 import { mayLackLogStart } from './log-files.ts';
 import { fetchGroupState } from '../../cluster/group-state.ts';
-import { watchedGroup } from '../group/group-check.ts';
 import type { EpochLists } from '../../judge/invariants/epochs.ts';
+import type { ClusterServer } from '../../cluster/cluster-server.ts';
+import { LogExpiry } from './log-expiry.ts';
+import { existingLogFolders, isFaultFree, logEndOf } from '../group/group-evidence.ts';
 
 /**
  * A broker advances its offsets just before it writes, so a difference counts only if this many comparisons in a row
@@ -44,7 +38,7 @@ const confirmations = 4;
  */
 export async function assertReplicasAgree(trial: Trial, after: string): Promise<number> {
   const topics = trial.with(WorkloadCheck).workload.topics.concat(trial.hasTraffic ? trial.traffic.topic : []);
-  const comparison = new ReplicaComparison(watchedGroup(trial), topics, after);
+  const comparison = new ReplicaComparison(trial, topics, after);
   comparison.includesOutsiders = true;
   comparison.readsEpochs = false;
   const first = comparison.wait();
@@ -71,7 +65,7 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
  * @param after the faults that preceded the comparison
  */
 export async function compareReplicas(
-  group: WatchedGroup,
+  group: Trial,
   after: string,
   { readsEpochs = true } = {},
 ): Promise<{
@@ -79,7 +73,7 @@ export async function compareReplicas(
   readonly overload?: Inconclusive;
   readonly obstacle?: string;
 }> {
-  const { name, observer, history, activities } = group;
+  const { group: name, observer, history, activities } = group;
   const obstacle = await obstacleToComparing(group);
   if (obstacle !== null) return { violations: [], obstacle };
   history.require('replica-log');
@@ -94,19 +88,19 @@ export async function compareReplicas(
     ),
     after,
   );
-  comparison.readsEpochs = readsEpochs && group.roles === 'elected';
-  comparison.includesOutsiders = group.roles !== 'elected';
+  comparison.readsEpochs = readsEpochs && group.mode === 'elected';
+  comparison.includesOutsiders = group.mode !== 'elected';
   const overload = await awaitIgnoringTimeout(comparison.wait());
-  return { violations: comparison.reading === null ? [] : history.record(comparison.reading).violations, overload };
+  return { violations: comparison.reading === null ? [] : group.judge(comparison.reading), overload };
 }
 
-async function obstacleToComparing(group: WatchedGroup): Promise<string | null> {
-  const replicas = replicasOf(group);
+async function obstacleToComparing(group: Trial): Promise<string | null> {
+  const replicas = group.replicas;
   if (replicas.some(({ settings }) => settings.some(mayLackLogStart))) return 'their logs may begin at different files';
   if (!isFaultFree(group)) return 'a fault lasts';
-  const { missing, syncStateSet, master, slaves } = await fetchGroupState(group.observer, group.name);
+  const { missing, syncStateSet, master, slaves } = await fetchGroupState(group.observer, group.group);
   if (missing.length > 0 || master === null) return 'the group is not complete';
-  const members = group.roles === 'elected' ? (syncStateSet ?? []) : [master, ...slaves];
+  const members = group.mode === 'elected' ? (syncStateSet ?? []) : [master, ...slaves];
   if (members.length < 2) return 'the master has no slave that is in sync';
   const hasFiles = (member: string) =>
     replicas.some((server) => server.name === member && existingLogFolders(server).length > 0);
@@ -124,14 +118,14 @@ class ReplicaComparison {
    */
   readsEpochs = true;
   readonly #after: string;
-  readonly #group: WatchedGroup;
+  readonly #trial: Trial;
   readonly #topics: readonly string[];
   /**
    * The master's log and queues at the first comparison. They are not read again, because under traffic a slave would
    * never catch up with a fresh read.
    */
   #wanted: { readonly term: string; readonly log: StoredLog; readonly queues: readonly ServedQueue[] } | null = null;
-  readonly #queues = new Map<WatchedServer, readonly ServedQueue[]>();
+  readonly #queues = new Map<ClusterServer, readonly ServedQueue[]>();
   #confirmed = 0;
   #lastSeen = '';
   #hasLeft = false;
@@ -141,8 +135,8 @@ class ReplicaComparison {
    */
   #learners: readonly string[] = [];
 
-  constructor(group: WatchedGroup, topics: readonly string[], after: string) {
-    this.#group = group;
+  constructor(group: Trial, topics: readonly string[], after: string) {
+    this.#trial = group;
     this.#topics = topics;
     this.#after = after;
   }
@@ -153,7 +147,7 @@ class ReplicaComparison {
 
   /** Compares until the replicas are equal, or certainly differ. */
   async wait(): Promise<void> {
-    const deadline = { deadlineMs: this.#group.deadlines.switch, id: 'replicas-compared', pollMs: 300, backsOff: true };
+    const deadline = { deadlineMs: this.#trial.deadlines.switch, id: 'replicas-compared', pollMs: 300, backsOff: true };
     await until('the replicas that are in sync can be compared', () => this.#isDecided(), Boolean, deadline);
   }
 
@@ -183,7 +177,7 @@ class ReplicaComparison {
       this.#wanted = { term, log: await this.#logOf(master), queues: await this.#queuesOf(master) };
     }
     const { log, queues } = this.#wanted;
-    const { expiredBelow = 0 } = this.#group;
+    const { expiredBelow } = this.#trial.with(LogExpiry);
     if (log.maxOffset > 0 && log.segments.length === 0)
       throw new Inconclusive(
         `The replicas cannot be compared: ${master.name} has no commit log where its settings say.`,
@@ -191,7 +185,7 @@ class ReplicaComparison {
     const read: SlaveReading[] = [];
     for (const slave of slaves) {
       const compared = compareLogBytes(log, await this.#logOf(slave));
-      const laterEnd = await logEndOf(this.#group, master.name);
+      const laterEnd = await logEndOf(this.#trial, master.name);
       const difference = logDifference(compared, laterEnd, expiredBelow);
       read.push({
         name: slave.name,
@@ -214,7 +208,7 @@ class ReplicaComparison {
   }
 
   async #roles() {
-    const { observer, name: group, roles, servers } = this.#group;
+    const { observer, group, mode: roles, servers } = this.#trial;
     const {
       master,
       slaves: listed,
@@ -233,15 +227,15 @@ class ReplicaComparison {
     return { master: servers.find(({ name }) => name === master)!, slaves, term: `${master} ${masterEpoch}` };
   }
 
-  async #logOf(server: WatchedServer): Promise<StoredLog> {
-    const maxOffset = await logEndOf(this.#group, server.name);
+  async #logOf(server: ClusterServer): Promise<StoredLog> {
+    const maxOffset = await logEndOf(this.#trial, server.name);
     const segments = existingLogFolders(server).flatMap((folder) => Array.from(readSegmentsUpTo(folder, maxOffset)));
     return { maxOffset, segments };
   }
 
   async #queuesBeside(
-    slave: WatchedServer,
-    master: WatchedServer,
+    slave: ClusterServer,
+    master: ClusterServer,
   ): Promise<Pick<SlaveReading, 'queues' | 'isUnreadable'>> {
     const served = await this.#queuesOf(slave).catch((thrown: unknown) => {
       if (isSettingTrue(slave.settings.at(-1)!.slaveReadEnable) || refusalCode(thrown) !== ResponseCode.SYSTEM_BUSY)
@@ -249,25 +243,25 @@ class ReplicaComparison {
       return null;
     });
     const slaveQueues =
-      served ?? (await readQueueEntries(this.#group.observer.operator, this.#addressOf(slave), this.#topics));
+      served ?? (await readQueueEntries(this.#trial.observer.operator, this.#addressOf(slave), this.#topics));
     return { queues: [slaveQueues, await this.#queuesOf(master)], ...(served === null && { isUnreadable: true }) };
   }
 
-  async #epochsBeside(slave: WatchedServer, master: WatchedServer): Promise<EpochLists> {
-    const listOf = async ({ name }: WatchedServer) =>
-      (await this.#group.observer.epochs(name)).epochList.map(({ epoch, startOffset }) => ({ epoch, startOffset }));
+  async #epochsBeside(slave: ClusterServer, master: ClusterServer): Promise<EpochLists> {
+    const listOf = async ({ name }: ClusterServer) =>
+      (await this.#trial.observer.epochs(name)).epochList.map(({ epoch, startOffset }) => ({ epoch, startOffset }));
     const logStart = this.#wanted!.log.segments[0]?.startOffset ?? 0;
     return { own: await listOf(slave), master: await listOf(master), logStart, logEnd: this.logEnd };
   }
 
-  async #queuesOf(server: WatchedServer): Promise<readonly ServedQueue[]> {
-    const broker = { brokerName: this.#group.name, address: this.#addressOf(server) };
-    const queues = await readQueues(this.#group.observer.operator, broker, this.#topics, this.#queues.get(server));
+  async #queuesOf(server: ClusterServer): Promise<readonly ServedQueue[]> {
+    const broker = { brokerName: this.#trial.group, address: this.#addressOf(server) };
+    const queues = await readQueues(this.#trial.observer.operator, broker, this.#topics, this.#queues.get(server));
     this.#queues.set(server, queues);
     return queues;
   }
 
-  #addressOf({ name }: WatchedServer): string {
-    return this.#group.observer.members(this.#group.name).find((member) => member.name === name)!.address;
+  #addressOf({ name }: ClusterServer): string {
+    return this.#trial.observer.members(this.#trial.group).find((member) => member.name === name)!.address;
   }
 }

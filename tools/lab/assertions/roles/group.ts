@@ -38,7 +38,7 @@ export async function awaitGroupOnline(trial: Trial): Promise<void> {
         fields: lacks === undefined ? undefined : { lacks, missing: missing[0]! },
       }),
     );
-    if (trial.options.topology.brokers[0]!.roles === 'dledger') await followOneLeader(trial);
+    if (trial.mode === 'dledger') await followOneLeader(trial);
   } catch (thrown) {
     if (thrown instanceof ConditionFailure) observe('online', false, thrown.message);
     throw thrown;

@@ -1,10 +1,12 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { ConditionFailure, Inconclusive, isLabBug } from '../../../base/errors.ts';
-import { clientReleaseOf, type WatchedGroup, type WatchedServer } from '../../assertions/group/watched-group.ts';
 import { type SafetyProbeResult, createProbeResult } from '../../judge/probes.ts';
 import { runAuditApplication } from './application.ts';
 import { WrongResponse } from './expectations.ts';
+import type { ClusterServer } from '../../cluster/cluster-server.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { clientReleaseOf } from '../../assertions/group/group-evidence.ts';
 
 /**
  * Runs the application on the group's master. A wrong response is a violation at once. A refusal or a delay can be
@@ -12,8 +14,8 @@ import { WrongResponse } from './expectations.ts';
  * @param nextName returns a name that no topic or consumer group has yet
  */
 export async function checkApplication(
-  group: WatchedGroup,
-  master: WatchedServer,
+  group: Trial,
+  master: ClusterServer,
   nextName: () => string,
 ): Promise<SafetyProbeResult[]> {
   const first = await failureOf(group, master, nextName());
@@ -28,18 +30,18 @@ export async function checkApplication(
   return [createProbeResult('application-waits', true, rows, id)];
 }
 
-async function failureOf(group: WatchedGroup, master: WatchedServer, name: string): Promise<unknown> {
+async function failureOf(group: Trial, master: ClusterServer, name: string): Promise<unknown> {
   const release = clientReleaseOf(group);
   try {
     await runAuditApplication({
       namesrvAddresses: group.observer.running('namesrv').map(({ address }) => address),
       masterAddress: master.address,
       masterSettings: master.settings.at(-1)!,
-      brokerName: group.name,
+      brokerName: group.group,
       release,
       topic: name,
       consumerGroup: `GID_${name}`,
-      connect: () => createRemotingClient(group.clientOptions(release)),
+      connect: () => createRemotingClient(group.cluster.clientOptions(release)),
     });
     return null;
   } catch (thrown) {

@@ -1,7 +1,5 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { watchedGroup } from '../../assertions/group/group-check.ts';
-import { replicasOf } from '../../assertions/group/watched-group.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import { startPair } from '../../trial/pair.fixture.ts';
 import { applicationName, awaitApplicationTopicsCopied } from './copied-topics.ts';
@@ -12,9 +10,9 @@ const topicOf = (topicName: string) => ({ topicName, readQueueNums: 1, writeQueu
 async function startOnlinePair(t: TestContext) {
   const { trial } = await startPair(t);
   await awaitGroupOnline(trial);
-  const group = watchedGroup(trial);
+  const group = trial;
   const master = await trial.listedMaster();
-  const slave = replicasOf(group).find(({ name }) => name !== master.name)!;
+  const slave = group.replicas.find(({ name }) => name !== master.name)!;
   return { group, operator: trial.operator, master: master.address, slave: slave.address };
 }
 

@@ -1,7 +1,7 @@
 import type { Operator } from '../../../../reference-impl/client/operator.ts';
 import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
+import { changedTopicName } from '../../assertions/checks/changed-topic.ts';
 
-export const changedTopicName = 'SwitchlabChanged';
 const changedGroup = 'GID_switchlab_changed';
 /** Deliberately a suffix of `changedGroup`, to catch a broker that deletes the data of both groups. */
 const deletedGroup = 'switchlab_changed';

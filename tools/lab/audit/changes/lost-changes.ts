@@ -1,11 +1,11 @@
 import type { KnownIssueFilter } from '../known-findings.ts';
 import type { OperatorChanges } from './operator-changes.ts';
-import type { WatchedGroup } from '../../assertions/group/watched-group.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { judgeMetadataTables } from '../../judge/tables.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { leavesOutCopiedTables } from './refused-copy.ts';
+import type { Trial } from '../../trial/trial.ts';
 
 /** An Apache RocketMQ slave briefly lacks entries of a metadata table while it copies the table. */
 const copyingMs = 1_000;
@@ -15,7 +15,7 @@ const copyingMs = 1_000;
  * slaves access, which one scenario does on purpose.
  */
 export async function lostChanges(
-  group: WatchedGroup,
+  group: Trial,
   changes: OperatorChanges,
   known: KnownIssueFilter,
 ): Promise<readonly Violation[]> {
@@ -28,5 +28,5 @@ export async function lostChanges(
       ignoreUnlessLabBug,
     );
   }
-  return group.history.record(reading).violations;
+  return group.judge(reading);
 }

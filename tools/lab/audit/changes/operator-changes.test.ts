@@ -7,8 +7,9 @@ import { createOperator, type Operator } from '../../../../reference-impl/client
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import type { Observer } from '../../cluster/observer.ts';
 import { judgeMetadataTables } from '../../judge/tables.ts';
-import { changedTopicName, deletedTopic } from './changed-entries.ts';
+import { deletedTopic } from './changed-entries.ts';
 import { OperatorChanges } from './operator-changes.ts';
+import { changedTopicName } from '../../assertions/checks/changed-topic.ts';
 
 const closed = () => Promise.reject(new Error('The connection is closed.'));
 const refusal = () => Promise.reject(Object.create(RefusedError.prototype) as RefusedError);

@@ -5,6 +5,7 @@ import { isSettingTrue, type Settings } from '../../../base/input/settings-file.
 import type { KnownIssue, ReplicationMode } from '../../../model/known-issues/known-issue.ts';
 import { defaultSettingsOfRole, roleFromProcessName } from '../../settings/overridden-settings.ts';
 import { matchingLineTimes } from './log-times.ts';
+import type { IssueSymptom } from '../../../model/known-issues/symptom.ts';
 
 /** The settings and logs that one process left in the evidence folder. */
 export interface ProcessEvidence {
@@ -57,6 +58,36 @@ export function isIssueLineLogged(pattern: string, part: Part, processes: readon
       .flatMap((log) => matchingLineTimes(pattern, log, fromMs))
       .some(({ earliestMs, latestMs }) => latestMs >= fromMs - earlierMs && earliestMs <= fromMs + laterMs),
   );
+}
+
+/** The line that the simulator writes to every server's log when a check has passed. */
+export const passedCheckLine = 'The check has passed.';
+
+/** Whether a server with the symptom's settings has logged all of its `logs`. */
+export function hasLoggedAll(
+  server: ProcessEvidence,
+  { logs = [], ofDamaged, checksBack, serverSettings = {} }: IssueSymptom,
+  { fields }: Part,
+): boolean {
+  if (ofDamaged && server.name !== fields?.process) return false;
+  if (Object.entries(serverSettings).some(([key, value]) => (server.settings[0]![key] ?? null) !== value)) return false;
+  const whole = server.logs().join('');
+  const lines =
+    checksBack === undefined ? whole : whole.split(passedCheckLine).slice(-checksBack).join(passedCheckLine);
+  return logs.every((pattern) => matches(pattern, lines));
+}
+
+/**
+ * Tests a pattern against log text. Returns false if the regular expression overflows the stack, which can happen on a
+ * log of many megabytes.
+ */
+function matches(pattern: string, lines: string): boolean {
+  try {
+    return new RegExp(pattern).test(lines);
+  } catch (thrown) {
+    if (thrown instanceof RangeError) return false;
+    throw thrown;
+  }
 }
 
 function modesOf({ enableControllerMode, enableDLegerCommitLog }: Settings): ReplicationMode[] {

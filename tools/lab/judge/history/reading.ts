@@ -9,6 +9,14 @@ export interface BaseReading {
   readonly atMs: number;
   /** If true, messages that an earlier reading has reported, or accepted as lost, are not judged again. */
   readonly skipsReported?: boolean;
+  /** Set if the reading's violations are about one broker: the master, unless a violation names another. */
+  readonly brokers?: BrokerReleases;
+}
+
+export interface BrokerReleases {
+  readonly master: string | null;
+  /** What each replica ran: an Apache release, or the name of another target. */
+  readonly releases: Readonly<Record<string, string>>;
 }
 
 /**

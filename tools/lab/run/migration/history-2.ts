@@ -14,6 +14,7 @@ import type { MasterStanding } from '../../judge/history/reading.ts';
 import { withoutRepeatedReads } from '../../judge/invariants/messages.ts';
 import type { HistoryReading } from '../../judge/judge.ts';
 import { withoutOffsets } from '../../judge/history/rows.ts';
+import type { ProbeReading } from '../../judge/probes.ts';
 
 /** The fields that have the same names in the old formats and the current one. */
 type Common = Omit<MessagesReading, 'type' | 'sends' | 'stored'>;
@@ -75,11 +76,20 @@ const sendKinds: Readonly<Record<OldKind, SendKind>> = {
 
 export function convertToCurrentReading(saved: unknown): HistoryReading {
   const reading = saved as HistoryReading | Stored | Workload | Pending | Presence | Ledger;
+  if (reading.type === 'probe') return fromProbe(reading);
   if (reading.type === 'stored') return fromStored(reading);
   if (reading.type === 'workload') return fromWorkload(reading);
   if (reading.type === 'pending') return fromPending(reading);
   if (reading.type === 'presence') return fromPresence(reading);
   return reading.type === 'ledger' ? fromLedger(reading) : reading;
+}
+
+/** These probes saved only their violating rows, which the rules of today's checks find violating too. */
+function fromProbe(reading: ProbeReading): HistoryReading {
+  const { atMs, probe, hasRun, unexpected } = reading;
+  if (!['long-poll', 'changed-filter'].includes(probe)) return reading;
+  if (!hasRun) return { type: 'required', atMs, checks: [] };
+  return { type: 'check', atMs, check: probe, observed: unexpected };
 }
 
 function fromStored({ ledger, master, acceptsUnserved, ...common }: Stored): MessagesReading {

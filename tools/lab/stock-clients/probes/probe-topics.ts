@@ -23,9 +23,9 @@ export function probeTopicName(kind: ClientKind): string {
  * every group.
  */
 export async function createProbeTopics(trial: Trial, kinds: readonly ClientKind[], seconds: number): Promise<void> {
-  const { operator, cluster, options, group } = trial;
+  const { operator, cluster, group } = trial;
   const topics = new Set([backlogTopic, ...kinds.map(probeTopicName)]);
-  for (const { group: name } of options.topology.brokers) {
+  for (const name of cluster.groups) {
     const poll = () => cluster.observer.master(name);
     const { address } = await until(`${name} has a master`, poll, () => true, trial.within('online'));
     for (const topicName of topics)

@@ -59,8 +59,8 @@ export class ProgramTopics {
 
   /** Whether every replica that may become master has the topics. Slaves copy them only every 10 s. */
   async areReplicated(): Promise<boolean> {
-    const { operator, options, replicas } = this.#trial;
-    const successors = options.topology.brokers[0]!.roles === 'fixed' ? [] : replicas;
+    const { operator, mode, replicas } = this.#trial;
+    const successors = mode === 'fixed' ? [] : replicas;
     const tables = await Promise.all(
       successors.map((successor) => operator.topicConfigs(plannedAddress(successor)).catch(ignoreUnlessLabBug)),
     );

@@ -39,7 +39,7 @@ import {
 import { judgeOutages } from '../../judge/program/outages.ts';
 import { judgeProgram, programSendAttempts } from '../../judge/program/program-verdict.ts';
 import type { TrafficActivity } from '../../traffic/activity.ts';
-import { GroupTimelineCheck } from '../../assertions/group/group-check.ts';
+import { TimelineCheck } from '../../assertions/group/timeline-check.ts';
 
 /**
  * The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned
@@ -125,8 +125,8 @@ export class ProgramWorkload implements AsyncDisposable {
     const faultMs = this.#failedMs;
     const noticedMs = Date.now() + faultDetectionTimeMs(trial);
     // The group is judged first, so that a program is not blamed for giving up on one that never fails over.
-    await trial.with(GroupTimelineCheck).outlastFaults();
-    assertNoViolations(trial.with(GroupTimelineCheck).timelineSoFar(), trial.options.evidenceFolder);
+    await trial.with(TimelineCheck).outlastFaults();
+    assertNoViolations(trial.with(TimelineCheck).timelineSoFar(), trial.options.evidenceFolder);
     const look = () => {
       const watch = { faultMs, noticedMs, endMs: Date.now(), master: this.#master };
       const traffic = tap.traffic();

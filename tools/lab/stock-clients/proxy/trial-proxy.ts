@@ -29,7 +29,7 @@ export async function prepareTrialProxy(
     ports,
     home,
     hosts: clusterHostsFileText(cluster),
-    settings: options.topology.proxy?.config,
+    settings: options.topology?.proxy?.config,
   });
   const portOf = (address: string) => parseAddress(address).port;
   const servers = cluster.plan.servers.filter(({ role }) => role !== 'controller');

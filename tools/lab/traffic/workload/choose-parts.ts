@@ -1,10 +1,10 @@
 // Chooses the parts of the workload for a user's cluster.
 import { satisfies } from 'semver';
 import type { Release } from '../../../../reference-impl/base/release.ts';
-import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
+import { type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
-import { workloadPartsForRelease, type WorkloadPart } from './kinds.ts';
+import { workloadPartsForRelease, type WorkloadPart, messageKinds } from './kinds.ts';
 
 export interface WorkloadCluster {
   readonly release: Release;
@@ -59,19 +59,8 @@ export function workloadChoiceNotes({ parts, unusable, typedTopicsIssue: issue }
   ];
 }
 
-/**
- * Returns the workload parts that cannot run with these broker settings, each with the reason. POP needs the timer
- * wheel, because it keeps its state in timer messages. The workload's delayed messages need the first delay level to be
- * 1 s.
- */
-function unusableWith({
-  timerWheelEnable = true,
-  rejectTransactionMessage,
-  messageDelayLevel = '1s',
-}: Settings): WorkloadChoice['unusable'] {
-  return {
-    ...(!isSettingTrue(timerWheelEnable) && { timer: 'timerWheelEnable=false', pop: 'timerWheelEnable=false' }),
-    ...(isSettingTrue(rejectTransactionMessage) && { transactional: 'rejectTransactionMessage=true' }),
-    ...(!String(messageDelayLevel).startsWith('1s') && { delayed: `messageDelayLevel=${messageDelayLevel}` }),
-  };
+/** Returns the workload parts that cannot run with these broker settings, each with the reason. */
+function unusableWith(broker: Settings): WorkloadChoice['unusable'] {
+  const reasons = Object.entries(messageKinds).map(([kind, message]) => [kind, message.unusableWith?.(broker)]);
+  return Object.fromEntries(reasons.filter(([, reason]) => reason !== undefined));
 }

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../../../../reference-impl/base/random.ts';
-import { chooseRandomSend, inRandomOrder, chooseKindsForTick, longTimerIntervalMs } from './draw.ts';
+import { chooseRandomSend, inRandomOrder, chooseKindsForTick } from './draw.ts';
 import { type MessageKind, messageKinds } from './kinds.ts';
+import { longTimerIntervalMs } from './messages/timer.ts';
 
 const kinds = Object.keys(messageKinds) as MessageKind[];
 

@@ -4,43 +4,31 @@ import type { Release } from '../../../../reference-impl/base/release.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
 import { consumerGroupName } from '../background-consumer.ts';
+import { batch } from './messages/batch.ts';
+import { delayed } from './messages/delayed.ts';
+import { ordered } from './messages/ordered.ts';
+import { ordinary } from './messages/ordinary.ts';
+import { pop } from './messages/pop.ts';
+import { quiet } from './messages/quiet.ts';
+import { timer } from './messages/timer.ts';
+import { transactional } from './messages/transactional.ts';
+import type { WorkloadMessage } from './messages/message.ts';
 
-interface KindOfMessage {
-  readonly topic: string;
-  readonly queues: number;
-  /** The topic's `message.type` attribute. */
-  readonly type: 'NORMAL' | 'FIFO' | 'DELAY' | 'TRANSACTION';
-  /** Send requests per second, outside of bursts. */
-  readonly perSecond: number;
-}
-
-const table = {
-  ordinary: { topic: 'WorkloadOrdinary', queues: 2, type: 'NORMAL', perSecond: 5 },
-  batch: { topic: 'WorkloadBatch', queues: 1, type: 'NORMAL', perSecond: 1 },
-  ordered: { topic: 'WorkloadOrdered', queues: 1, type: 'FIFO', perSecond: 2 },
-  /**
-   * Queues that get almost no messages between bursts. A wrong entry stays visible in them, whereas in a busy queue new
-   * entries soon overwrite it.
-   */
-  quiet: { topic: 'WorkloadQuiet', queues: 8, type: 'NORMAL', perSecond: 0.02 },
-  delayed: { topic: 'WorkloadDelayed', queues: 1, type: 'DELAY', perSecond: 1 },
-  timer: { topic: 'WorkloadTimer', queues: 1, type: 'DELAY', perSecond: 3 },
-  transactional: { topic: 'WorkloadTransactional', queues: 1, type: 'TRANSACTION', perSecond: 1 },
-  /** Ordinary messages for a POP consumer. All other kinds have pull consumers. */
-  pop: { topic: 'WorkloadPop', queues: 1, type: 'NORMAL', perSecond: 1 },
-} as const satisfies Record<string, KindOfMessage>;
+/** Random choices follow this order, so add a kind at the end. */
+const table = { ordinary, batch, ordered, quiet, delayed, timer, transactional, pop };
 
 export type MessageKind = keyof typeof table;
-export const messageKinds: Readonly<Record<MessageKind, KindOfMessage>> = table;
+export const messageKinds: Readonly<Record<MessageKind, WorkloadMessage>> = table;
+const allKinds = Object.keys(table) as MessageKind[];
 
 /** A part of the workload that a user can leave out. */
 export type WorkloadPart = MessageKind | 'typed-topics';
-export const workloadParts: readonly WorkloadPart[] = [...(Object.keys(table) as MessageKind[]), 'typed-topics'];
+export const workloadParts: readonly WorkloadPart[] = [...allKinds, 'typed-topics'];
 
 /** The workload parts that depend on clocks: if a clock jumps, their messages arrive early or late. */
-export const clockDependentParts: readonly WorkloadPart[] = ['delayed', 'timer', 'transactional', 'pop'];
+export const clockDependentParts: readonly WorkloadPart[] = allKinds.filter((kind) => table[kind].dependsOnClock);
 
-const since5: readonly WorkloadPart[] = ['timer', 'pop', 'typed-topics'];
+const since5: readonly WorkloadPart[] = [...allKinds.filter((kind) => table[kind].needsRelease5), 'typed-topics'];
 
 export function workloadPartsForRelease(release: Release, without: readonly WorkloadPart[] = []): WorkloadPart[] {
   return workloadParts.filter((part) => !without.includes(part) && (release === 'new' || !since5.includes(part)));

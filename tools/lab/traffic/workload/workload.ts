@@ -13,9 +13,10 @@ import { startFixedRateLoop } from '../loops.ts';
 import { consumerNameFor, type MessageKind, messageKinds, immediateDeliveryTopics } from './kinds.ts';
 import { startPopConsumer } from './pop-consumer.ts';
 import { Sender } from '../sender.ts';
-import { kindsForBurst, type RandomSendChoice, chooseRandomSend, inRandomOrder, chooseKindsForTick } from './draw.ts';
+import { kindsForBurst, chooseRandomSend, inRandomOrder, chooseKindsForTick } from './draw.ts';
 import type { TrafficActivity } from '../activity.ts';
 import { createWorkloadTopics, type WorkloadTopicOptions } from './topics.ts';
+import type { DrawnSend } from './messages/message.ts';
 
 export interface WorkloadOptions extends WorkloadTopicOptions {
   readonly client: BaseClientOptions;
@@ -46,7 +47,7 @@ export class Workload implements AsyncDisposable {
   readonly #inFlight = new Set<Promise<void>>();
   readonly #sender: Sender;
   #count = 0;
-  #isOrderedInFlight = false;
+  readonly #serialInFlight = new Set<MessageKind>();
   #isIdle = false;
   /**
    * True if the next transactional send must be preceded by a transaction that is rolled back. Random decisions alone
@@ -88,6 +89,10 @@ export class Workload implements AsyncDisposable {
   get sends(): readonly SendAttempt[] {
     this.ledger.assertWritten();
     return this.ledger.attempts;
+  }
+
+  sendsOf(kind: MessageKind): SendAttempt[] {
+    return this.sends.filter(({ topic }) => topic === messageKinds[kind].topic);
   }
 
   get deliveries(): readonly Delivery[] {
@@ -133,7 +138,7 @@ export class Workload implements AsyncDisposable {
     this.#needsRollback ||= kinds.includes('transactional');
     const lacking = () => {
       const done = this.sends.slice(from).filter(({ outcome, sentMs }) => outcome === 'SEND_OK' && sentMs >= sinceMs);
-      const left = kinds.filter((kind) => !done.some((send) => send.kind === kind));
+      const left = kinds.filter((kind) => !done.some(({ topic }) => topic === messageKinds[kind].topic));
       this.#send(left);
       return left;
     };
@@ -142,8 +147,7 @@ export class Workload implements AsyncDisposable {
       lacking,
       (left) => left.length === 0,
       { ...this.options.deadline, deadlineMs, id: 'workload-acknowledged', pollMs: 200 },
-      ([kind]) =>
-        `${kind} messages were not: ${describeSends(this.sends.filter((send) => send.kind === kind).slice(-5))}`,
+      ([kind]) => `${kind} messages were not: ${describeSends(this.sendsOf(kind!).slice(-5))}`,
     );
   }
 
@@ -202,15 +206,11 @@ export class Workload implements AsyncDisposable {
     }
   }
 
-  /**
-   * Sends one message or batch of this kind. An ordered message is skipped while the previous ordered message still
-   * awaits its response.
-   */
   async #sendOne(kind: MessageKind): Promise<void> {
-    if (kind === 'ordered' && this.#isOrderedInFlight) return;
-    if (kind === 'ordered') this.#isOrderedInFlight = true;
+    if (this.#serialInFlight.has(kind)) return;
+    if (messageKinds[kind].isSerial) this.#serialInFlight.add(kind);
     await this.send(kind);
-    if (kind === 'ordered') this.#isOrderedInFlight = false;
+    this.#serialInFlight.delete(kind);
   }
 
   protected nextKeys(kind: MessageKind, length: number): string[] {
@@ -227,18 +227,20 @@ export class Workload implements AsyncDisposable {
     await this.#sendDrawn(kind, queues, chooseRandomSend(kind, this.random, Date.now(), this.options.isBrief));
   }
 
-  async #sendDrawn(kind: MessageKind, queues: readonly SendDestination[], drawn: RandomSendChoice): Promise<void> {
-    const { count, hold, decision, awaitsCheck } = drawn;
+  async #sendDrawn(kind: MessageKind, queues: readonly SendDestination[], drawn: DrawnSend): Promise<void> {
+    const { count, bodyBytes, hold, decision, awaitsCheck } = drawn;
     const keys = this.nextKeys(kind, count);
     const { dueMs, properties } = hold ?? {};
     const { rows, end } = await this.#sender.send({
       to: queues[this.random.int(queues.length)]!,
       keys,
-      isBatch: kind === 'batch',
+      isBatch: count > 1,
+      bodyBytes,
       properties,
       decision,
     });
-    for (const row of rows) this.ledger.attempted(Object.assign(row, { kind, dueMs, decision }));
+    for (const row of rows)
+      this.ledger.attempted(Object.assign(row, { kind: messageKinds[kind].judgedAs, dueMs, decision }));
     if (end !== undefined && !awaitsCheck) end().catch(() => undefined);
   }
 }

@@ -120,10 +120,10 @@ export function brokersUpdatedBy(
  * contain passwords.
  */
 export async function runAdminCall({ command, release, options }: AdminCall, site: Site): Promise<void> {
-  const client = site.client(release);
+  const client = site.cluster.clientOptions(release);
   const namesrvAddrs = options.get('n')?.split(';') ?? client.namesrvAddrs;
   // An address can also come from a response, so every connection is checked.
-  const addressBook = { dial: (address: string) => site.addressBook.dial(localizeAddresses(address, site)) };
+  const addressBook = { dial: (address: string) => site.cluster.addressBook.dial(localizeAddresses(address, site)) };
   await using operator = createOperator({ ...client, namesrvAddrs, addressBook });
   const errors: unknown[] = [];
   await command.run({

@@ -18,7 +18,7 @@ import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { Condition } from './condition.ts';
 import type { Load } from '../load/load.ts';
 import { type ConditionContext, type ConditionCheckResult, resultFromProblem } from './condition-context.ts';
-import { isRunning, processOf, roleModeOf, type SiteMember } from '../site.ts';
+import { isRunning, processOf, type SiteMember } from '../site.ts';
 import {
   checkOffsetsCopied,
   checkQueuesBuilt,
@@ -28,6 +28,7 @@ import {
 } from './slave-conditions.ts';
 import { epochFiles, hasDledgerLog, namesInStore } from '../stores/stores.ts';
 import { delayLevelsMs } from '../../traffic/sender.ts';
+import { roleModeOf } from '../../cluster/cluster-server.ts';
 
 /** The number of new acknowledgements that prove that a group accepts writes. */
 const proofAcknowledgements = 5;
@@ -51,7 +52,7 @@ type Check = (context: ConditionContext) => ConditionCheckResult | Promise<Condi
 const shared =
   (condition: ClusterCondition): Check =>
   async ({ site, load, members, groups }) => {
-    const snapshot = await site.observer.snapshot(snapshotSourcesFor(condition), load.topics);
+    const snapshot = await site.cluster.observer.snapshot(snapshotSourcesFor(condition), load.topics);
     return resultOf(condition, snapshot, { servers: members.map(({ name }) => name), groups });
   };
 
@@ -82,7 +83,7 @@ const checks: Record<Condition, Check> = {
   },
   'not written': async (context) => {
     const { site, groups } = context;
-    const snapshot = await site.observer.snapshot(snapshotSourcesFor('not written'));
+    const snapshot = await site.cluster.observer.snapshot(snapshotSourcesFor('not written'));
     const masters = groups.map((group) => groupOf(snapshot, group).master?.name);
     const members = site.members.filter(({ name }) => masters.includes(name));
     // Wait longer if the load has delayed messages, because one can become due during the quiet period. Plans for
@@ -109,9 +110,11 @@ const checks: Record<Condition, Check> = {
   'nothing pending': async ({ site, groups }) => {
     const held = async (group: string) => {
       const { name, address } = await site.servingMaster(group);
-      const settings = await site.operator.config('broker', address);
-      const runtime = await site.operator.brokerRuntimeInfo(address);
-      const text = describePendingMessages(await fetchPendingMessages(site.operator, address, settings, runtime));
+      const settings = await site.cluster.operator.config('broker', address);
+      const runtime = await site.cluster.operator.brokerRuntimeInfo(address);
+      const text = describePendingMessages(
+        await fetchPendingMessages(site.cluster.operator, address, settings, runtime),
+      );
       return text === '' ? [] : `${name} holds ${text}`;
     };
     return resultFromProblem((await Promise.all(groups.map(held))).flat().join('; '));
@@ -121,8 +124,8 @@ const checks: Record<Condition, Check> = {
       groups.flatMap((group) =>
         [...load.consumers, ...load.delayedConsumers].map(async ({ topic, consumerGroup }) => {
           const { address } = await site.servingMaster(group);
-          const { queues } = await site.operator.consumeStats(address, consumerGroup, topic);
-          const written = (await site.operator.topicStats(address, topic)).reduce(
+          const { queues } = await site.cluster.operator.consumeStats(address, consumerGroup, topic);
+          const written = (await site.cluster.operator.topicStats(address, topic)).reduce(
             (sum, { maxOffset }) => sum + maxOffset,
             0,
           );
@@ -143,7 +146,7 @@ const checks: Record<Condition, Check> = {
   'in the SyncStateSet': shared('in the SyncStateSet'),
   led: shared('led'),
   'led by it': async ({ site, members }) => {
-    const snapshot = await site.observer.snapshot(snapshotSourcesFor('led by it'));
+    const snapshot = await site.cluster.observer.snapshot(snapshotSourcesFor('led by it'));
     // An embedded controller has a different name than its member, so match it by address.
     const ofStep = snapshot.controllers.filter(({ address }) =>
       members.some((member) => member.controllerAddress === address),
@@ -170,7 +173,7 @@ const checks: Record<Condition, Check> = {
     all(members, ({ prepared: { config } }) => !isSettingTrue(config.asyncLearner), 'is a learner'),
   'accounts accepted': async ({ site, members }) => {
     const refusals = await Promise.all(
-      members.map((member) => site.accountFiles.refusalBy(member, site.client('new'))),
+      members.map((member) => site.accountFiles.refusalBy(member, site.cluster.clientOptions('new'))),
     );
     return resultFromProblem(refusals.filter((refusal) => refusal !== null).join('; '));
   },
@@ -209,7 +212,9 @@ async function serves({ site, members }: ConditionContext): Promise<ConditionChe
   const unready = new Set(members.filter((_, i) => !isReady[i]).map(({ name }) => name));
   const probed = <S extends ServerSnapshot>(server: S): S =>
     unready.has(server.name) ? { ...server, unreachable: server.unreachable ?? { kind: 'unready' } } : server;
-  const { namesrvs, controllers, brokers, ...rest } = await site.observer.snapshot(snapshotSourcesFor('serves'));
+  const { namesrvs, controllers, brokers, ...rest } = await site.cluster.observer.snapshot(
+    snapshotSourcesFor('serves'),
+  );
   const snapshot = {
     ...rest,
     namesrvs: namesrvs.map(probed),
@@ -224,7 +229,7 @@ async function serves({ site, members }: ConditionContext): Promise<ConditionChe
  * traffic.
  */
 async function caughtUp({ site, groups, memory }: ConditionContext): Promise<ConditionCheckResult> {
-  const snapshot = await site.observer.snapshot([]);
+  const snapshot = await site.cluster.observer.snapshot([]);
   const { atMs } = snapshot;
   // The lab reads the log end of a stopped master from its disk, so that master counts as responding.
   const endingAt = ({ name }: SiteMember, offset: number, brokerId: number | null): BrokerSnapshot => {
@@ -252,7 +257,11 @@ async function alignment(
 ): Promise<ConditionCheckResult> {
   const { site, groups } = context;
   const members = groups.flatMap((group) => site.replicas(group)).filter(({ joins }) => !joins);
-  const snapshot = await withLogEnds(await site.observer.snapshot(snapshotSourcesFor(condition)), members, context);
+  const snapshot = await withLogEnds(
+    await site.cluster.observer.snapshot(snapshotSourcesFor(condition)),
+    members,
+    context,
+  );
   const result = resultOf(condition, snapshot, { groups });
   const ends = snapshot.brokers.map(({ name, logEnd: end }) => `${name} ends at ${end!.offset}`);
   return result.holds ? { holds: true, seen: ends.join(', ') } : result;

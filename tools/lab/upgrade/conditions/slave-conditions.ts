@@ -1,7 +1,8 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { type ConditionContext, type ConditionCheckResult, resultFromProblem } from './condition-context.ts';
-import { isConfiguredMaster, isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
+import { isRunning, type Site, type SiteMember } from '../site.ts';
 import { logEndsOnDisk } from '../stores/stores.ts';
+import { isConfiguredMaster, roleModeOf } from '../../cluster/cluster-server.ts';
 
 /**
  * Checks that every running slave has the consumer offsets that its master had at the first poll. Slaves copy topics
@@ -39,7 +40,7 @@ export function offsetsCopyPeriodMs(members: readonly SiteMember[]): number {
 
 /** The sum of the load's consumer offsets on one broker. */
 async function progressOn(
-  { operator }: Site,
+  { cluster: { operator } }: Site,
   { address }: SiteMember,
   { consumers }: ConditionContext['load'],
 ): Promise<number> {
@@ -60,7 +61,7 @@ export async function checkQueuesBuilt({
   memory,
 }: ConditionContext): Promise<ConditionCheckResult> {
   const entriesOn = async ({ address }: SiteMember) => {
-    const queues = await Promise.all(load.topics.map((topic) => site.operator.topicStats(address, topic)));
+    const queues = await Promise.all(load.topics.map((topic) => site.cluster.operator.topicStats(address, topic)));
     return queues.flat().reduce((sum, { maxOffset }) => sum + maxOffset, 0);
   };
   const behind: string[] = [];
@@ -83,7 +84,7 @@ export async function checkSlavesServeReads({ site, groups, load }: ConditionCon
 /** The end offset of a member's commit log, from the broker if it is running and otherwise from its disk. */
 export async function memberLogEnd(site: Site, member: SiteMember): Promise<number> {
   if (!isRunning(member)) return logEndsOnDisk(member).maxOffset;
-  return Number((await site.operator.brokerRuntimeInfo(member.address)).commitLogMaxOffset);
+  return Number((await site.cluster.operator.brokerRuntimeInfo(member.address)).commitLogMaxOffset);
 }
 
 export function runningConfiguredSlaves(site: Site, group: string): SiteMember[] {
@@ -92,7 +93,7 @@ export function runningConfiguredSlaves(site: Site, group: string): SiteMember[]
     .filter((member) => isRunning(member) && !member.joins && !isConfiguredMaster(member.prepared.config));
 }
 
-async function whyCannotRead({ operator }: Site, { address }: SiteMember, topics: readonly string[]) {
+async function whyCannotRead({ cluster: { operator } }: Site, { address }: SiteMember, topics: readonly string[]) {
   try {
     for (const topic of topics)
       for (const { queue, minOffset, maxOffset } of await operator.topicStats(address, topic)) {

@@ -31,7 +31,7 @@ export function placeholderValuesOf(
     peers: controllers.map(peerOf).join(';'),
     cluster: site.clusterName,
     ...replicaCounts(site.replicas(member.group ?? '').length),
-    credentials: innerCredentials(member.prepared.config, site.account),
+    credentials: innerCredentials(member.prepared.config, site.cluster.plan.account),
     ...ownValues(member),
   };
 }

@@ -3,11 +3,12 @@
 
 import type { PlanAction } from '../action.ts';
 
-import { type SiteMember, operationsOf, roleModeOf } from '../site.ts';
+import { type SiteMember, operationsOf } from '../site.ts';
 import { type FileChange, type Instruction, type SettingsEdit, distinctByJson, isFileChange } from './instruction.ts';
 import { type KeyChange, mergedChanges } from './key-changes.ts';
 import { type Effects, changedKeys } from '../effects.ts';
 import { verbs } from '../verbs/verbs.ts';
+import { roleModeOf } from '../../cluster/cluster-server.ts';
 
 interface Step {
   readonly number: number;

@@ -57,7 +57,7 @@ export class DelayedLoad implements AsyncDisposable {
     this.#plan = plan;
     this.#seed = seed;
     this.#evidenceFolder = evidenceFolder;
-    this.#consumer = new RetryingConsumer(site, retryLevelOf(plan));
+    this.#consumer = new RetryingConsumer(site.cluster.clientOptions('new'), retryLevelOf(plan));
   }
 
   get receipts(): SendAttempt[] {
@@ -81,7 +81,7 @@ export class DelayedLoad implements AsyncDisposable {
     this.#consumer.fails = true;
     const run = `delayed${this.#rounds.length}`;
     const file = path.join(this.#evidenceFolder, `${run}.jsonl`);
-    const client = this.#site.client('new');
+    const client = this.#site.cluster.clientOptions('new');
     this.#running = startBackgroundDelays({ client, topic: delayedTopic, run, seed: this.#seed, perSecond, file });
     this.#rounds.push(this.#running);
   }

@@ -24,15 +24,22 @@ export async function createLoadTopic(site: Site, group: string, profile: Profil
   // Retry, because a newly elected master is listed before it accepts topics, and may be replaced again.
   const create = async () => {
     const { address } = await site.servingMaster(group);
-    await site.operator.createTopic(address, { ...config, topicName: delayedTopic });
-    await site.operator.createTopic(address, { ...config, topicName: retryTopic, readQueueNums: 1, writeQueueNums: 1 });
-    await site.operator.createTopic(address, config);
+    await site.cluster.operator.createTopic(address, { ...config, topicName: delayedTopic });
+    await site.cluster.operator.createTopic(address, {
+      ...config,
+      topicName: retryTopic,
+      readQueueNums: 1,
+      writeQueueNums: 1,
+    });
+    await site.cluster.operator.createTopic(address, config);
     for (const groupName of [retryingGroup, readerConsumerGroup])
-      await site.operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName });
+      await site.cluster.operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName });
   };
   await until(`${group} has the topic ${topic}`, create, () => true, deadline);
   const poll = async () =>
-    (await site.observer.routesOf(topic)).map(({ queueDatas }) => queueDatas.map(({ brokerName }) => brokerName));
+    (await site.cluster.observer.routesOf(topic)).map(({ queueDatas }) =>
+      queueDatas.map(({ brokerName }) => brokerName),
+    );
   const routed = (names: readonly (readonly string[])[]) => names.every((known) => known.includes(group));
   await until(`${group} has a route`, poll, routed, deadline);
 }

@@ -20,7 +20,7 @@ export async function messagesOfMaster(
   // Retry the read, because a DLedger leader can step down while it is still listed, and then rejects reads.
   const read = async () => {
     const { address } = await site.servingMaster(group);
-    return await drainBrokerAs(deliveryWithStoreTime, site.operator, {
+    return await drainBrokerAs(deliveryWithStoreTime, site.cluster.operator, {
       topic,
       brokerName: group,
       address,
@@ -41,7 +41,7 @@ export async function awaitDispatched(
   let last = { visible: -1, sinceMs: 0 };
   const poll = async () => {
     // A master that has lost the topic counts as having no messages.
-    const stats = await site.operator.topicStats(address, topic).catch(() => []);
+    const stats = await site.cluster.operator.topicStats(address, topic).catch(() => []);
     const visible = stats.reduce((sum, { minOffset, maxOffset }) => sum + maxOffset - minOffset, 0);
     if (visible !== last.visible) last = { visible, sinceMs: Date.now() };
     return last;

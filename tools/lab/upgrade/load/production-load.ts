@@ -72,7 +72,7 @@ export class ProductionLoad implements AsyncDisposable {
     const createGroups = async (group: string) => {
       const { address } = await site.servingMaster(group);
       for (const kind of parts.filter((part) => part !== 'typed-topics'))
-        await site.operator.createSubscriptionGroup(address, {
+        await site.cluster.operator.createSubscriptionGroup(address, {
           ...subscriptionGroupDefaults,
           groupName: consumerGroupFor(kind),
         });
@@ -87,7 +87,12 @@ export class ProductionLoad implements AsyncDisposable {
     // may then replace the store.
     const offsets = { followsBroker: true, commitInterval: 0 };
     const shared = { offsets, brokers, parts, seed, evidenceFolder, deadline };
-    const workload = await Workload.start({ ...shared, client: site.client(release), name: 'workload', isBrief: true });
+    const workload = await Workload.start({
+      ...shared,
+      client: site.cluster.clientOptions(release),
+      name: 'workload',
+      isBrief: true,
+    });
     await workload.pause();
     return new ProductionLoad(options, choice, workload);
   }
@@ -125,7 +130,11 @@ export class ProductionLoad implements AsyncDisposable {
     const { sends, deliveries, topics } = this.workload;
     const readMs = Date.now();
     const queuesOf = async (brokerName: string) =>
-      await readQueues(site.operator, { brokerName, address: (await site.servingMaster(brokerName)).address }, topics);
+      await readQueues(
+        site.cluster.operator,
+        { brokerName, address: (await site.servingMaster(brokerName)).address },
+        topics,
+      );
     const stored = (await Promise.all(groups.map(queuesOf))).flat().flatMap(({ messages }) => messages);
     return {
       type: 'messages',

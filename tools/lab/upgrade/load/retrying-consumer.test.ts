@@ -21,7 +21,7 @@ test('the consumer moves past messages that expired unread, and does not count t
     log: silentLog,
     addressBook: directAddressBook,
   });
-  await using consumer = new RetryingConsumer({ client }, 1);
+  await using consumer = new RetryingConsumer(client(), 1);
   const committed = () => Promise.resolve(Number(fields.get(RequestCode.UPDATE_CONSUMER_OFFSET)?.commitOffset));
   for (const end of [5, 9]) {
     const offsetTable = { '{"queueId":0}': { minOffset: end, maxOffset: end } };

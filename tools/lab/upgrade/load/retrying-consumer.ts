@@ -1,9 +1,8 @@
-import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
+import { createOperator, type Operator, type BaseClientOptions } from '../../../../reference-impl/client/operator.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { ignoreUnlessLabBug, NotYet } from '../../../base/errors.ts';
 import { messageLedgerKey } from '../../judge/history/contents.ts';
 import type { BackgroundLoop } from '../../traffic/loops.ts';
-import type { Site } from '../site.ts';
 import { delayedConsumers, delayedTopic, retryingGroup } from './load-topic.ts';
 import { keyAndAlteration, retryKeyOf } from '../../traffic/deliveries.ts';
 import { followQueues } from '../../traffic/queue-follower.ts';
@@ -33,8 +32,8 @@ export class RetryingConsumer implements AsyncDisposable {
   readonly #retryKeys = new Map<string, string>();
   readonly #failedMs = new Map<string, number>();
 
-  constructor(site: Pick<Site, 'client'>, delayLevel: number) {
-    this.#operator = createOperator(site.client('new'));
+  constructor(client: BaseClientOptions, delayLevel: number) {
+    this.#operator = createOperator(client);
     this.#delayLevel = delayLevel;
     this.#loop = followQueues(this.#operator, delayedConsumers, pauseMs, (message, from) =>
       this.#consume(message, from),

@@ -3,8 +3,8 @@ import type { Delivery, ReplicaLog } from '../../judge/history/ledger.ts';
 import { firstPhysicalOffset, awaitCaughtUpLogs } from '../../assertions/replication/member-logs.ts';
 import type { Deadline } from '../../../base/waiting/until.ts';
 import { keysInCommitLog, segmentFiles } from '../../traffic/commit-log.ts';
-import { isRunning, roleModeOf, type Site } from '../site.ts';
-import { commitLogFolders } from '../stores/stores.ts';
+import { isRunning, type Site } from '../site.ts';
+import { commitLogFolders, roleModeOf } from '../../cluster/cluster-server.ts';
 
 export interface SlaveLogsOptions {
   readonly site: Site;
@@ -38,7 +38,7 @@ export async function readSlaveLogs({
   if (elected.length === 0) return { replicas: [], unread: '' };
   const logsOf = async (brokerName: string): Promise<ReplicaLog[]> => {
     const fromOffset = firstPhysicalOffset(confirmed.filter((row) => row.brokerName === brokerName));
-    const inSync = (await site.observer.record(brokerName))?.inSyncReplicas ?? [];
+    const inSync = (await site.cluster.observer.record(brokerName))?.inSyncReplicas ?? [];
     return inSync.flatMap(({ brokerId, brokerAddress: address }) => {
       const member = site.replicas(brokerName).find((replica) => replica.address === address && isRunning(replica));
       const folders = member === undefined ? [] : commitLogFolders(member).filter((folder) => existsSync(folder));

@@ -22,7 +22,7 @@ import { readerConsumerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { withMessageOrigins } from '../../judge/origins.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
-import { isRunning, roleModeOf, type Site, type SiteMember, awaitGroupMaster } from '../site.ts';
+import { isRunning, type Site, type SiteMember, awaitGroupMaster } from '../site.ts';
 import type { UpgradePlan } from '../plan.ts';
 import { DelayedLoad, whyNoDelayedMessages } from './delayed-load.ts';
 import { delayedConsumers, delayedTopic } from './load-topic.ts';
@@ -35,10 +35,11 @@ import type { GroupEvidence } from '../../judge/history/reading.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
 import { keysInEveryLog, keysStoredBy } from '../stores/stored-keys.ts';
 import type { MessageCheck } from './message-check.ts';
-import type { TrafficActivity } from '../../traffic/activity.ts';
 import { noProgressTimeoutMs, awaitDispatched, messagesOfMaster } from './master-reads.ts';
 import { arrivalEvidence } from '../../judge/history/messages-reading.ts';
 import { withoutOffsets } from '../../judge/history/rows.ts';
+import type { SharedClients } from '../../trial/trial.ts';
+import { roleModeOf } from '../../cluster/cluster-server.ts';
 
 export interface UpgradeLoadOptions {
   readonly site: Site;
@@ -59,7 +60,7 @@ export interface UpgradeLoadOptions {
 }
 
 /** Runs traffic over every group of a site and checks its messages. */
-export class UpgradeLoad implements Load, AsyncDisposable {
+export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
   readonly topics: readonly string[];
   readonly consumers: readonly LoadConsumer[];
   readonly #options: UpgradeLoadOptions;
@@ -87,7 +88,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   /** Starts the consumer; producers start with `on`. */
   static async start(options: UpgradeLoadOptions): Promise<UpgradeLoad> {
     const { site, rate, ...rest } = options;
-    const client = (release: Release) => site.client(release);
+    const client = (release: Release) => site.cluster.clientOptions(release);
     const offsets = { followsBroker: true, commitInterval: 0 };
     return new UpgradeLoad(options, await Traffic.start({ ...rest, client, offsets, pace: { rate } }));
   }
@@ -107,8 +108,9 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return this.#ledger.attempts;
   }
 
-  get activities(): TrafficActivity[] {
-    return [this.#traffic, this.#options.production?.workload].flatMap((clients) => clients?.activity ?? []);
+  get clients(): SharedClients['clients'] {
+    const workload = this.#options.production?.workload;
+    return workload === undefined ? [this.#traffic] : [this.#traffic, workload];
   }
 
   get acceptedRetries(): number {
@@ -259,7 +261,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     await this.off();
     const served = keyRows(new Set(this.#options.site.brokers.flatMap((member) => Array.from(keysStoredBy(member)))));
     const { violations } = this.history.record({
-      ...arrivalEvidence([...this.attempts, ...this.#delayedSends], served),
+      ...arrivalEvidence(this.#allSends, served),
       wait: 'full',
       group: this.#group,
       sacrificed: keysOf(isHarmful ? this.attempts : this.#drained),
@@ -272,8 +274,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
    * deliberate.
    */
   get #group(): GroupEvidence {
-    const { brokers, observer } = this.#options.site;
-    const history = observer.history.filter(({ kind }) => kind !== 'route');
+    const { brokers, cluster } = this.#options.site;
+    const history = cluster.observer.history.filter(({ kind }) => kind !== 'route');
     return {
       name: '',
       history,
@@ -296,15 +298,17 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   /** The messages that were delivered, and whose store the plan then discarded. */
   get #drained(): SendReceipt[] {
     const delayed = this.#delayed instanceof DelayedLoad ? this.#delayed.completedKeys : [];
-    const delivered = new Set([...this.#ledger.tally.deliveredKeys, ...delayed]);
-    return [...this.attempts, ...this.#delayedSends].filter(
+    const ofWorkload = keysOf(this.#options.production?.workload.deliveries ?? []);
+    const delivered = new Set([...this.#ledger.tally.deliveredKeys, ...delayed, ...ofWorkload]);
+    return this.#allSends.filter(
       ({ key, brokerName, answeredMs }) =>
         delivered.has(key) && answeredMs <= (this.#storeDiscardedAtMs.get(brokerName) ?? 0),
     );
   }
 
-  get #delayedSends(): readonly SendReceipt[] {
-    return this.#delayed instanceof DelayedLoad ? this.#delayed.receipts : [];
+  get #allSends(): readonly SendReceipt[] {
+    const delayed = this.#delayed instanceof DelayedLoad ? this.#delayed.receipts : [];
+    return [...this.attempts, ...delayed, ...(this.#options.production?.workload.sends ?? [])];
   }
 
   async #checkDelayed(): Promise<Pick<MessageCheck, 'delayed' | 'retries'> & { overdue: readonly Violation[] }> {
@@ -346,7 +350,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const requests = this.#runningGroups.flatMap((group) =>
       this.consumers.map(async ({ topic, consumerGroup }) => {
         const { address } = await awaitGroupMaster(site, group, this.#options.deadline);
-        return (await site.operator.consumeStats(address, consumerGroup, topic)).queues;
+        return (await site.cluster.operator.consumeStats(address, consumerGroup, topic)).queues;
       }),
     );
     return checkOffsetsWithinQueues((await Promise.all(requests)).flat());

@@ -1,12 +1,13 @@
 import { t } from '../../../base/text/language.ts';
 import { type PlannedState, permitsWrites } from '../state/planned-state.ts';
-import { type SiteMember, raftIdOf, roleModeOf } from '../site.ts';
+import { type SiteMember, raftIdOf } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import { undrainedGroupMistake } from './store-rules.ts';
 import type { Effects } from '../effects.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { replicasNeeded } from '../script/synchronous-replication.ts';
+import { roleModeOf } from '../../cluster/cluster-server.ts';
 
 /**
  * A rule about the cluster's state after a plan's last step. Its warning names the last step on the member whose

@@ -44,7 +44,7 @@ export async function provokeWarnedHarm(
  * due, which a master appends regardless of its permission, so writes are allowed just for this send.
  */
 async function appendMessage(site: Site, master: SiteMember, deadline: Deadline): Promise<void> {
-  const { operator } = site;
+  const { operator } = site.cluster;
   const { address, prepared } = master;
   const permit = (permission: string) => operator.updateConfig('broker', address, 'brokerPermission', permission);
   const settings = await operator.config('broker', address);
@@ -52,7 +52,11 @@ async function appendMessage(site: Site, master: SiteMember, deadline: Deadline)
   const end = await memberLogEnd(site, master);
   await permit('6');
   await operator.createTopic(address, { topicName: queue.topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
-  await using producer = createProducer({ ...site.client('new'), ...senderIntervals, producerGroup: queue.topic });
+  await using producer = createProducer({
+    ...site.cluster.clientOptions('new'),
+    ...senderIntervals,
+    producerGroup: queue.topic,
+  });
   const append = async () => {
     await producer.send(queue, { body: Buffer.from('late') });
     return await memberLogEnd(site, master);

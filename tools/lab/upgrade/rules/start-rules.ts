@@ -3,7 +3,7 @@ import { isSettingTrue, type Settings } from '../../../base/input/settings-file.
 import { t } from '../../../base/text/language.ts';
 import { fillPlaceholders, storePaths } from '../instructions/placeholders.ts';
 import { type PlannedState, usesOldControllerFormat } from '../state/planned-state.ts';
-import { type SiteMember, isConfiguredMaster, roleModeOf } from '../site.ts';
+import { type SiteMember } from '../site.ts';
 import { configuredBrokerRole, waitsForSlave } from '../script/synchronous-replication.ts';
 import { missingSynchronousSettings } from '../verbs/missing-settings.ts';
 import type { StepContext } from '../state/step-context.ts';
@@ -12,6 +12,7 @@ import type { StepOrderMistake } from './warning.ts';
 import { hasKnownIssue } from '../script/release-ranges.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { becomesMasterOnStart } from '../state/transitions.ts';
+import { isConfiguredMaster, roleModeOf } from '../../cluster/cluster-server.ts';
 
 type BrokerCheck = (
   broker: SiteMember & MemberState & { readonly group: string },

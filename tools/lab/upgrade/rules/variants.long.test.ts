@@ -17,8 +17,8 @@ import { parseTargets } from '../../targets/targets.ts';
 import type { SiteShape } from '../scenarios/cluster-site.ts';
 import { type Site, isRunning, processOf } from '../site.ts';
 import { isSynchronous } from '../script/synchronous-replication.ts';
-import { UpgradeTrial } from '../upgrade-trial.ts';
 import { warningsOf } from './order-rule.ts';
+import { PlanSteps } from '../scenarios/plan-steps.ts';
 
 const targets = parseTargets('reference', null);
 await prepareTargets(targets.all);
@@ -53,7 +53,7 @@ async function outcomeOf(yaml: string, shape: SiteShape) {
   const plan = path.join(folder.path, 'variant.yaml');
   writeFileSync(plan, yaml);
   const lab = { targets, profile, seed: 1, evidenceFolder: path.join(folder.path, 'evidence'), observe() {} };
-  await using trial = await UpgradeTrial.start({ ...lab, plan, shape, provokes: true }, false);
+  await using trial = await PlanSteps.start({ ...lab, plan, shape, provokes: true }, false);
   await until('a broker has accepted a retry', () => trial.load.acceptedRetries, Boolean, { deadlineMs: 60_000 });
   const wasSynchronous = isGroupSynchronous(trial.site);
   const processes = new Map(trial.site.members.map((member) => [member, processOf(member).pid]));

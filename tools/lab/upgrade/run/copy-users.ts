@@ -3,7 +3,7 @@
 import type { Site, SiteMember } from '../site.ts';
 
 export async function copyUsers(site: Site, { address, group }: SiteMember): Promise<number> {
-  const { operator } = site;
+  const { operator } = site.cluster;
   const users = await operator.users((await site.servingMaster(group!)).address);
   for (const user of users)
     if ((await operator.user(address, user.username)) === null) await operator.createUser(address, user);
@@ -12,7 +12,7 @@ export async function copyUsers(site: Site, { address, group }: SiteMember): Pro
 }
 
 export async function copyAclRules(site: Site, { address, group }: SiteMember): Promise<number> {
-  const { operator } = site;
+  const { operator } = site.cluster;
   const acls = await operator.acls((await site.servingMaster(group!)).address);
   for (const acl of acls)
     if ((await operator.acl(address, acl.subject)) === null) await operator.createAcl(address, acl);

@@ -12,22 +12,22 @@ export async function isTaskNeeded(
   deadline: Deadline,
 ): Promise<boolean> {
   if (!site.controllers.some(isRunning)) return trigger === null;
-  const poll = async () => isTriggered(trigger, await site.observer.snapshot(['records']), group!, name);
+  const poll = async () => isTriggered(trigger, await site.cluster.observer.snapshot(['records']), group!, name);
   return (await until('the controllers have a leader', poll, (answer) => answer !== null, deadline))!;
 }
 
 export async function electBroker(site: Site, member: SiteMember): Promise<void> {
-  const record = await site.observer.record(member.group!);
+  const record = await site.cluster.observer.record(member.group!);
   const inSync = record?.inSyncReplicas.find(({ brokerAddress }) => brokerAddress === member.address);
   if (inSync === undefined)
     throw new ConditionFailure(`${member.name} is not in the SyncStateSet, so it cannot be elected.`, { isLate: true });
-  await site.operator.electMaster({ ...groupIn(site, member), brokerId: inSync.brokerId });
+  await site.cluster.operator.electMaster({ ...groupIn(site, member), brokerId: inSync.brokerId });
 }
 
 export async function forgetGroup(site: Site, member: SiteMember, deadline: Deadline): Promise<void> {
-  const poll = () => site.observer.record(member.group!);
+  const poll = () => site.cluster.observer.record(member.group!);
   await until(`the controllers have no master of ${member.group}`, poll, (record) => !record?.masterAddress, deadline);
-  await site.operator.cleanBrokers({
+  await site.cluster.operator.cleanBrokers({
     ...groupIn(site, member),
     brokerControllerIdsToClean: null,
     cleanLivingBroker: false,

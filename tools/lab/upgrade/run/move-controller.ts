@@ -1,5 +1,4 @@
-import { parseAddress } from '../../../../reference-impl/base/address.ts';
-import type { SiteMember } from '../site.ts';
+import { type SiteMember, listenAddress } from '../site.ts';
 
 /** NameServer keys that a standalone controller does not need. */
 export const namesrvKeys = ['listenPort', 'kvConfigPath', 'enableControllerInNamesrv'];
@@ -38,9 +37,4 @@ export function namesrvWithControllerKeys(controller: SiteMember, namesrv: SiteM
     incomingControllerSettings: Object.fromEntries(incoming),
     labels: { ...namesrv.labels, controllerAddress: labels.address ?? address },
   };
-}
-
-/** Every server of the lab listens on loopback, regardless of its announced host name. */
-function listenAddress(address: string): string {
-  return `127.0.0.1:${parseAddress(address).port}`;
 }

@@ -36,20 +36,10 @@ export interface ClusterSiteOptions {
   readonly cluster: Omit<ClusterOptions, 'targets' | 'heldBack' | 'mayEnter'>;
 }
 
-/** A lab cluster in the starting state of a plan. All servers are running except those that join later. */
+/** A lab cluster in the starting state of a plan. */
 export interface ClusterSite extends AsyncDisposable {
   readonly site: Site;
   readonly cluster: Cluster;
-}
-
-/** Resolves when every initial server is ready. Throws `ProcessExit` or `ConditionFailure` otherwise. */
-export async function startClusterSite(options: ClusterSiteOptions): Promise<ClusterSite> {
-  await using resources = new AsyncDisposableStack();
-  const { site, cluster } = resources.use(await prepareClusterSite(options));
-  const heldBack = site.members.filter(({ joins }) => joins).map(({ name }) => name);
-  await cluster.startAll({ profile: options.cluster.profile, heldBack });
-  const owned = resources.move();
-  return { site, cluster, [Symbol.asyncDispose]: () => owned.disposeAsync() };
 }
 
 /** Plans the site and writes its files; starts nothing. */
@@ -64,7 +54,6 @@ export async function prepareClusterSite(wanted: ClusterSiteOptions): Promise<Cl
   const planned = cluster.plan.processes.map(({ servers }) => memberOf(cluster, servers, plan));
   const placed = plan.start.controllersMove ? withMovableControllers(planned) : planned;
   const members = plan.start.defaultControllerFolder ? placed.map(inDefaultFolder) : placed;
-  for (const { prepared } of members) resources.use(prepared);
   for (const member of members) assertSupported(member, wanted);
   for (const member of members) {
     const begins = plan.start[member.role] === 'from' && member.replaces === null;
@@ -72,17 +61,7 @@ export async function prepareClusterSite(wanted: ClusterSiteOptions): Promise<Cl
   }
   if (plan.start.controllersJoin)
     configureSingleController(members, members.find(({ role }) => role === 'controller')!);
-  const site = resources.use(
-    new Site({
-      members,
-      from,
-      to,
-      clusterName,
-      timeline: cluster.timeline,
-      addressBook: cluster.addressBook,
-      account: cluster.plan.account,
-    }),
-  );
+  const site = new Site({ members, from, to, clusterName, cluster });
   const owned = resources.move();
   return { site, cluster, [Symbol.asyncDispose]: () => owned.disposeAsync() };
 }

@@ -12,20 +12,20 @@ import { temporaryFolder } from '../../machine/folders.ts';
 import { readProfile } from '../../settings/profile.ts';
 import { parseTargets } from '../../targets/targets.ts';
 import { readPlan } from '../plan-file.ts';
-import { UpgradeTrial } from '../upgrade-trial.ts';
+import { PlanSteps } from './plan-steps.ts';
 
 const targets = parseTargets('reference', null);
 
-async function startTrial(plan: string, groups: number, folder: string, showTheLoss = false): Promise<UpgradeTrial> {
+async function startTrial(plan: string, groups: number, folder: string, showTheLoss = false): Promise<PlanSteps> {
   await prepareTargets(targets.all);
   const shape = { namesrvs: 2, controllers: 1, groups, replicas: Math.max(2, readPlan(plan).start.replicasLeast) };
   const lab = { targets, profile: readProfile(targets.defaultProfile), seed: 1 };
   const evidenceFolder = path.join(folder, 'evidence');
-  return await UpgradeTrial.start({ ...lab, plan, shape, evidenceFolder, observe() {} }, showTheLoss);
+  return await PlanSteps.start({ ...lab, plan, shape, evidenceFolder, observe() {} }, showTheLoss);
 }
 
 /** A plan can forbid writes before the first delayed message is due, and then has no retry to lose. */
-async function awaitRetry({ load }: UpgradeTrial): Promise<void> {
+async function awaitRetry({ load }: PlanSteps): Promise<void> {
   await until(
     'a broker has accepted a retry',
     () => load.acceptedRetries,

@@ -5,19 +5,20 @@ import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { type Profile, readProfile } from '../../settings/profile.ts';
 import type { Target } from '../../targets/target.ts';
-import { startClusterSite } from './cluster-site.ts';
 import { awaitCondition } from '../conditions/await-condition.ts';
 import { createLoadTopic, topic } from '../load/load-topic.ts';
 import { UpgradeLoad } from '../load/upgrade-load.ts';
 import type { UpgradePlan } from '../plan-file.ts';
 import { PlanRunner } from '../run/plan-runner.ts';
 import type { PlanEvent } from '../run/plan-result.ts';
-import { isRunning, processOf, roleModeOf, type Site, type SiteMember, awaitGroupMaster } from '../site.ts';
+import { isRunning, processOf, type Site, type SiteMember, awaitGroupMaster } from '../site.ts';
 import { randomBytes } from 'node:crypto';
 import { createProducer } from '../../../../reference-impl/client/producer.ts';
 import { epochFiles } from '../stores/stores.ts';
 import { senderIntervals } from '../../traffic/sender.ts';
 import { actionText } from '../verbs/verbs.ts';
+import { prepareClusterSite } from './cluster-site.ts';
+import { roleModeOf } from '../../cluster/cluster-server.ts';
 
 const profile: Profile = readProfile('compressed');
 const deadline: Deadline = { deadlineMs: profile.deadlines.online };
@@ -40,7 +41,8 @@ export async function makeRoundTrip(plan: UpgradePlan, from: Target, to: Target)
   };
   const config = { broker: { mappedFileSizeCommitLog, allAckInSyncStateSet: true } };
   const cluster = { profile, seed: 1, evidenceFolder: folder.path, config };
-  await using started = await startClusterSite({ plan, shape, from, to, cluster });
+  await using started = await prepareClusterSite({ plan, shape, from, to, cluster });
+  await started.site.start(cluster.profile);
   const { site } = started;
   const groups = site.groups(false);
   await awaitCondition('online', site, groups, profile);
@@ -54,7 +56,7 @@ export async function makeRoundTrip(plan: UpgradePlan, from: Target, to: Target)
     const onEvent = (event: PlanEvent) => {
       const isStop = event.kind === 'rollback started' && event.title.endsWith(actionText({ verb: 'stop', of: null }));
       if (isStop && start.roles === 'fixed' && start.controller !== 'none')
-        firstStop ??= site.observer.record(groups[0]!).then((record) => record?.masterAddress, String);
+        firstStop ??= site.cluster.observer.record(groups[0]!).then((record) => record?.masterAddress, String);
     };
     const runner = await PlanRunner.prepare({ site, plan, load, deadlines: profile.deadlines, onEvent });
     const end = runner.script.findIndex(({ harm, noReturn }) => harm !== null || (isFirst && noReturn !== null));
@@ -83,7 +85,7 @@ const runningGroups = (site: Site) => [...new Set(site.brokers.filter(isRunning)
 
 async function masterEpochOf(site: Site, { start }: UpgradePlan): Promise<number> {
   if (start.roles !== 'elected') return 0;
-  const poll = () => site.observer.record(site.groups(false)[0]!);
+  const poll = () => site.cluster.observer.record(site.groups(false)[0]!);
   return (await until('the controllers know the group', poll, Boolean, deadline))!.masterEpoch;
 }
 
@@ -134,8 +136,17 @@ async function expireMessages(site: Site, group: string): Promise<void> {
 /** Two of these messages do not fit into one file, so the last file holds none of the earlier traffic. */
 async function fillLogFile(site: Site, { address, group }: SiteMember): Promise<void> {
   const queue = { topic: 'Filler', brokerName: group!, queueId: 0 };
-  await site.operator.createTopic(address, { topicName: queue.topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
-  await using producer = createProducer({ ...site.client('new'), ...senderIntervals, producerGroup: 'Filler' });
+  await site.cluster.operator.createTopic(address, {
+    topicName: queue.topic,
+    readQueueNums: 1,
+    writeQueueNums: 1,
+    perm: 6,
+  });
+  await using producer = createProducer({
+    ...site.cluster.clientOptions('new'),
+    ...senderIntervals,
+    producerGroup: 'Filler',
+  });
   const send = () => producer.send(queue, { body: randomBytes(mappedFileSizeCommitLog / 2) });
   for (let i = 0; i < 2; i++) await until('a message is stored', send, ({ kind }) => kind === 'SEND_OK', deadline);
 }

@@ -6,8 +6,8 @@ import {
   type UpgradeOutcomePhrase,
   upgradeOutcomePhrases,
 } from './plan-phrases.ts';
-import type { UpgradeTrial } from '../upgrade-trial.ts';
 import { actionText } from '../verbs/verbs.ts';
+import type { PlanSteps } from './plan-steps.ts';
 
 /**
  * Runs the plan steps that a phrase covers.
@@ -16,7 +16,7 @@ import { actionText } from '../verbs/verbs.ts';
  * the action
  */
 export async function performAction(
-  trial: UpgradeTrial,
+  trial: PlanSteps,
   phrase: UpgradeActionPhrase,
   following: readonly string[],
 ): Promise<void> {
@@ -31,7 +31,7 @@ export async function performAction(
 }
 
 /** Asserts that the most recently run plan step has met the postcondition that a phrase states. */
-export function assertOutcome(trial: UpgradeTrial, phrase: UpgradeOutcomePhrase): void {
+export function assertOutcome(trial: PlanSteps, phrase: UpgradeOutcomePhrase): void {
   const { step, unmet } = trial.result.steps.at(-1)!;
   const condition = postconditionForPhrase(phrase, step, trial.runner.masters);
   // Postconditions are checked in order, so those before the unmet one hold.
@@ -42,7 +42,7 @@ export function assertOutcome(trial: UpgradeTrial, phrase: UpgradeOutcomePhrase)
  * Runs the rest of the plan. Throws `ScenarioError` if a remaining step concerns a group whose upgrade has already
  * begun.
  */
-export async function upgradeOtherGroups(trial: UpgradeTrial): Promise<void> {
+export async function upgradeOtherGroups(trial: PlanSteps): Promise<void> {
   const begun = new Set(trial.result.steps.flatMap(({ step }) => step.groups));
   const skipped = trial.runner.stepsLeft.find(({ groups }) => groups.some((group) => begun.has(group)));
   if (skipped !== undefined)

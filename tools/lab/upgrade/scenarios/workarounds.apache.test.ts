@@ -8,7 +8,7 @@ import { skipWithout } from '../../machine/needs.fixture.ts';
 import { readProfile } from '../../settings/profile.ts';
 import { apacheTarget } from '../../targets/apache.ts';
 import { parseTargets } from '../../targets/targets.ts';
-import { UpgradeTrial } from '../upgrade-trial.ts';
+import { PlanSteps } from './plan-steps.ts';
 
 const skip = await skipWithout('java', 'mvn');
 const shape = { namesrvs: 1, controllers: 1, groups: 1, replicas: 2 };
@@ -33,7 +33,7 @@ for (const [plan, release] of [
       from: apacheTarget(release),
       keepsWorkarounds: true,
     };
-    await using trial = await UpgradeTrial.start(options, false);
+    await using trial = await PlanSteps.start(options, false);
     await trial.run();
     trial.assertEveryStepHeld();
     await trial.assertFailoverWorks();

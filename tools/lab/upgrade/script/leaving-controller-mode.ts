@@ -14,8 +14,9 @@ import { type Instruction, type InstructionPart, textPart } from '../instruction
 import { renameLeftoversInstruction } from '../instructions/leftover-commands.ts';
 import { liveUpdateInstruction } from '../instructions/write-permission.ts';
 import { firstBrokerId, type RollbackTask, type ScriptRollback } from './rollback-task.ts';
-import { isConfiguredMaster, roleModeOf, type SiteMember } from '../site.ts';
+import { type SiteMember } from '../site.ts';
 import type { Effects } from '../effects.ts';
+import { isConfiguredMaster, roleModeOf } from '../../cluster/cluster-server.ts';
 
 interface Step {
   readonly number: number;

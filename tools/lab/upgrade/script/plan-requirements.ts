@@ -3,9 +3,9 @@ import { isSettingTrue, type Settings } from '../../../base/input/settings-file.
 import type { Role } from '../../settings/role.ts';
 import type { UpgradePlan } from '../plan.ts';
 import { rolesOfSelector } from '../format/selectors.ts';
-import { roleModeOf } from '../site.ts';
 import { isInVersionRange, isAtLeastRelease } from './release-ranges.ts';
 import { effectsOf } from '../verbs/verbs.ts';
+import { roleModeOf } from '../../cluster/cluster-server.ts';
 
 /** The first release that ignores `aclEnable`. */
 const aclEnableIgnoredSince = '5.3.3';

@@ -7,7 +7,7 @@ import { satisfies } from 'semver';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../targets/target.ts';
-import { roleModeOf } from '../site.ts';
+import { roleModeOf } from '../../cluster/cluster-server.ts';
 
 interface GroupSettings {
   readonly replicas: readonly Settings[];

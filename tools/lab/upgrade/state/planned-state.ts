@@ -4,10 +4,11 @@ import type { Target } from '../../targets/target.ts';
 import type { Condition } from '../conditions/condition.ts';
 import type { UpgradePlan } from '../plan.ts';
 import type { InitialMasters, GroupSendResponse } from '../script/script-step.ts';
-import { type Site, type SiteMember, hostsController, roleModeOf, isConfiguredMaster } from '../site.ts';
+import { type Site, type SiteMember, hostsController } from '../site.ts';
 import { replicasNeeded, configuredBrokerRole } from '../script/synchronous-replication.ts';
 import type { MemberState, SettingsAndTarget } from './member-state.ts';
 import { StateHistory } from './state-history.ts';
+import { isConfiguredMaster, roleModeOf } from '../../cluster/cluster-server.ts';
 
 export interface GroupState {
   /** The replica that is the master, or was the last one. */

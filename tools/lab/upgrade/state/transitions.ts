@@ -2,12 +2,13 @@
 import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { resolvePlannedAdminCall, routeUndoSubcommands } from '../commands/planned-call.ts';
 import type { PlannedState } from './planned-state.ts';
-import { type SiteMember, isConfiguredMaster, hostsController } from '../site.ts';
+import { type SiteMember, hostsController } from '../site.ts';
 import type { StepContext } from './step-context.ts';
 import { configuredBrokerRole } from '../script/synchronous-replication.ts';
 import { applyStoreEffects } from './store-transitions.ts';
 import { isFolderRenamed } from '../script/release-ranges.ts';
 import type { MemberState } from './member-state.ts';
+import { isConfiguredMaster } from '../../cluster/cluster-server.ts';
 
 /** Applies a step to one of its members. Edits of the member's configuration have been applied already. */
 export function applyEffects(member: SiteMember, step: StepContext): void {

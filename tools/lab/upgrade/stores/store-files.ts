@@ -4,7 +4,8 @@ import path from 'node:path';
 import { Inconclusive } from '../../../base/errors.ts';
 import { copyTree } from '../../machine/sparse-copy.ts';
 import { isRunning, type SiteMember } from '../site.ts';
-import { commitLogFolders, epochFileOf } from './stores.ts';
+import { epochFileOf } from './stores.ts';
+import { commitLogFolders } from '../../cluster/cluster-server.ts';
 
 export interface StoreLocation {
   readonly root: string;

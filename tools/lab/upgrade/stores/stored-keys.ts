@@ -1,9 +1,9 @@
 import { existsSync, globSync } from 'node:fs';
 import path from 'node:path';
-import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
+import { isRunning, type Site, type SiteMember } from '../site.ts';
 import { type SendAttempt, keysOf } from '../../judge/history/ledger.ts';
 import { keysInDledgerLog, keysInCommitLog } from '../../traffic/commit-log.ts';
-import { commitLogFolders } from './stores.ts';
+import { commitLogFolders, roleModeOf } from '../../cluster/cluster-server.ts';
 
 export function keysStoredBy(member: SiteMember): Set<string> {
   // A broker that runs in another mode serves nothing from its DLedger log.

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { commitLogEndOffset, segmentFiles } from '../../traffic/commit-log.ts';
 import type { SiteMember } from '../site.ts';
 import { readConfigTable } from './config-table.ts';
+import { commitLogFolders } from '../../cluster/cluster-server.ts';
 
 export interface LogEnds {
   readonly minOffset: number;
@@ -14,15 +15,6 @@ export interface LogEnds {
 export function logEndsOnDisk(member: SiteMember): LogEnds {
   const files = segmentFiles(...commitLogFolders(member).filter((folder) => existsSync(folder)));
   return { minOffset: files[0]?.startOffset ?? 0, maxOffset: commitLogEndOffset(files) };
-}
-
-/** The folders of a plain commit log. `storePathCommitLog` may list several, which the broker uses in rotation. */
-export function commitLogFolders({ prepared: { config, folder }, storeFolder }: SiteMember): string[] {
-  const { storePathCommitLog } = config;
-  if (storePathCommitLog === undefined) return [path.join(storeFolder!, 'commitlog')];
-  return String(storePathCommitLog)
-    .split(',')
-    .map((log) => path.resolve(folder, log.trim()));
 }
 
 /** Whether the store keeps its messages in a DLedger log, which no plain broker can read. */

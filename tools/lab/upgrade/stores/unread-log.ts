@@ -1,14 +1,14 @@
 import { ConditionFailure } from '../../../base/errors.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { processOf } from '../site.ts';
-import type { UpgradeTrial } from '../upgrade-trial.ts';
+import type { PlanSteps } from '../scenarios/plan-steps.ts';
 
 /**
  * Starts a stopped replica of each group, and asserts that it does not use its existing log: it must either exit or
  * report an empty log.
  */
 export async function assertOldLogIsIgnored(
-  { site, load, runner }: UpgradeTrial,
+  { site, load, runner }: PlanSteps,
   formerRole: 'master' | 'follower',
   deadline: Deadline,
 ): Promise<void> {
@@ -20,7 +20,7 @@ export async function assertOldLogIsIgnored(
     const logEnd = async () =>
       processOf(replica).state === 'ended'
         ? 0
-        : Number((await site.operator.brokerRuntimeInfo(replica.address)).commitLogMaxOffset);
+        : Number((await site.cluster.operator.brokerRuntimeInfo(replica.address)).commitLogMaxOffset);
     const end = await until(`${replica.name} exits or reports the end of its log`, logEnd, Number.isFinite, deadline);
     if (end > 0) throw new ConditionFailure(`${replica.name} runs with a commit log of ${end} bytes.`);
   }

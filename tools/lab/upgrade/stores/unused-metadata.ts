@@ -9,13 +9,13 @@ const consumerGroup = { ...subscriptionGroupDefaults, groupName: 'SwitchlabUnuse
 export async function createUnusedMetadata(site: Site, deadline: Deadline): Promise<void> {
   for (const group of site.groups(false)) {
     const { address } = await awaitGroupMaster(site, group, deadline);
-    await site.operator.createTopic(address, topic);
-    await site.operator.createSubscriptionGroup(address, consumerGroup);
+    await site.cluster.operator.createTopic(address, topic);
+    await site.cluster.operator.createSubscriptionGroup(address, consumerGroup);
   }
   await awaitUnusedMetadata(site, deadline);
 }
 
-export async function awaitUnusedMetadata({ brokers, operator }: Site, deadline: Deadline): Promise<void> {
+export async function awaitUnusedMetadata({ brokers, cluster: { operator } }: Site, deadline: Deadline): Promise<void> {
   for (const { name, address } of brokers)
     await until(
       `${name} has the topic ${topic.topicName} and the consumer group ${consumerGroup.groupName}, with their settings`,

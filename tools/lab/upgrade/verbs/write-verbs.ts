@@ -105,7 +105,7 @@ export const writeVerbs: VerbDefinitions<'forbid writes' | 'allow writes' | 'sus
 async function permit(member: SiteMember, brokerPermission: number, site: Site): Promise<string> {
   const { prepared, address, name } = member;
   if (isRunning(member))
-    await site.operator.updateConfig('broker', address, 'brokerPermission', String(brokerPermission));
+    await site.cluster.operator.updateConfig('broker', address, 'brokerPermission', String(brokerPermission));
   prepared.reconfigure({ config: { ...prepared.config, brokerPermission } });
   return `${name}: brokerPermission=${brokerPermission}`;
 }
@@ -114,7 +114,7 @@ async function permit(member: SiteMember, brokerPermission: number, site: Site):
 async function changeLive(member: SiteMember, key: string, value: string, site: Site): Promise<string> {
   const { prepared, address, name } = member;
   if (!isRunning(member)) return `${name} is not running`;
-  await site.operator.updateConfig('broker', address, key, value);
+  await site.cluster.operator.updateConfig('broker', address, key, value);
   prepared.reconfigure({ config: prepared.config });
   return `${name}: ${key}=${value}`;
 }

@@ -15,7 +15,9 @@ export function hasAgreedLeader(now: Snapshot, { servers }: ConditionScope): Con
   const mute = now.controllers.filter((controller) => isResponding(controller) && controller.metadata === null);
   if (mute.length > 0) return unknown(...mute.map(({ name }) => t`${name} has not reported its leader`));
   if (leaders.size === 0) return (now.controllers.some(hasNoRoute) ? unknown : no)(t`no controller responds`);
-  const leader = now.controllers.find(({ address }) => leaders.has(address));
+  // A controller that has moved into a NameServer shares its address with the stopped one.
+  const atAddress = now.controllers.filter(({ address }) => leaders.has(address));
+  const leader = atAddress.find(isResponding) ?? atAddress[0];
   if (leader?.unreachable?.kind === 'stopped')
     return no(t`the controllers still follow ${leader.name}, which is not running`);
   if (servers !== undefined && !servers.includes(leader?.name ?? ''))

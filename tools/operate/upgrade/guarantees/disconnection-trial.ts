@@ -20,11 +20,10 @@ import type { Topology } from '../../../lab/settings/topology-nodes.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
 import { Trial } from '../../../lab/trial/trial.ts';
 import { upgradeTargets } from '../../../lab/upgrade/scenarios/cluster-site.ts';
-import { type Site, type SiteMember, isRunning, roleModeOf } from '../../../lab/upgrade/site.ts';
+import { type Site, type SiteMember, isRunning } from '../../../lab/upgrade/site.ts';
 import { copySettingsForScenario } from '../../../lab/user-cluster/scenario-copy.ts';
 import { profileForClusterTimeouts } from '../../../lab/user-cluster/own-timeouts.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
-import { GroupTimelineCheck, watchedGroup } from '../../../lab/assertions/group/group-check.ts';
 import { compareReplicas } from '../../../lab/assertions/replication/replica-comparison.ts';
 import { realHost } from '../../../lab/host/real/real-host.ts';
 import { lossAllowedBySettings } from '../../../lab/assertions/messages/message-evidence.ts';
@@ -33,6 +32,8 @@ import { attributeFailuresToIssues } from '../../../lab/judge/credit/credit.ts';
 import { violationFailure } from '../../../lab/run/violations.ts';
 import { type Target, inheritedRelease } from '../../../lab/targets/target.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../../model/known-issues/known-issue.ts';
+import { TimelineCheck } from '../../../lab/assertions/group/timeline-check.ts';
+import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 /** The result of disconnecting a master. These fields appear in the JSON output. */
 export type DisconnectionTrialResult = {
@@ -194,15 +195,15 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgres
   } finally {
     // Wait out the fault only after the pinned producer has stopped. The wait can take minutes, in which that producer
     // would lose more messages than a real client does.
-    await trial.with(GroupTimelineCheck).outlastFaults();
+    await trial.with(TimelineCheck).outlastFaults();
     // Record the timeline's violations without throwing: the rehearsal's verdict reads them from the history, and
     // ending the trial at a violation would hide a message loss.
-    trial.with(GroupTimelineCheck).timeline();
+    trial.with(TimelineCheck).timeline();
   }
 }
 
 async function countLoss(trial: Trial, explain: (violations: readonly Violation[]) => string[]) {
-  await healEverything(trial).finally(() => trial.with(GroupTimelineCheck).timeline());
+  await healEverything(trial).finally(() => trial.with(TimelineCheck).timeline());
   const ledger = trial.with(LedgerCheck);
   await trial.traffic.stopProducing();
   // Check what the master serves before checking deliveries, because the consumer would wait for lost messages until
@@ -211,7 +212,7 @@ async function countLoss(trial: Trial, explain: (violations: readonly Violation[
   const { lost, violations, overload } = served.violations.length > 0 ? served : await ledger.checkDelivered();
   if (overload !== undefined) throw overload;
   const issues = explain(violations);
-  if (violations.length === 0 || issues.length > 0) await compareReplicas(watchedGroup(trial), 'master disconnected');
+  if (violations.length === 0 || issues.length > 0) await compareReplicas(trial, 'master disconnected');
   const allLost = lost.length > 0 ? lost : served.lost;
   return {
     acknowledged: trial.traffic.ledger.tally.count('SEND_OK'),

@@ -2,10 +2,9 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
-import { awaitGroupMaster, processOf, type Site } from '../../../lab/upgrade/site.ts';
+import { awaitGroupMaster, processOf } from '../../../lab/upgrade/site.ts';
 import { TimelineCheck } from '../../../lab/assertions/group/timeline-check.ts';
-import type { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
-import { watchedSiteGroup } from '../../../lab/upgrade/load/watched-site.ts';
+import type { UpgradeRun } from '../../../lab/upgrade/upgrade-run.ts';
 
 /** The result of letting the controllers replace a killed master. These fields appear in the JSON output. */
 export interface ElectionTrialResult {
@@ -22,11 +21,11 @@ export interface ElectionTrialResult {
  * so even an asynchronous group must keep every message. Throws `ConditionFailure` if a group does not recover.
  */
 export async function runElectionTrial(
-  site: Site,
-  load: UpgradeLoad,
+  upgrade: UpgradeRun,
   groups: readonly string[],
   profile: Profile,
 ): Promise<ElectionTrialResult[]> {
+  const { site, load } = upgrade;
   const { deadlines } = profile;
   await load.off();
   await awaitCondition('aligned', site, groups, profile);
@@ -37,9 +36,7 @@ export async function runElectionTrial(
   const killedMs = Date.now();
   await Promise.all(masters.map((master) => processOf(master).kill()));
   await load.on();
-  const checks = groups.map(
-    (group) => new TimelineCheck(() => watchedSiteGroup(site, group, load, deadlines), { sinceMs: killedMs }),
-  );
+  const checks = groups.map((group) => new TimelineCheck(upgrade.trialOf(group), killedMs));
   await assertProgress(checks);
   for (const group of groups)
     await until(

@@ -6,15 +6,8 @@ import { keysInCommitLog } from '../../../lab/traffic/commit-log.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
 import { topic } from '../../../lab/upgrade/load/load-topic.ts';
 import type { Load } from '../../../lab/upgrade/load/load.ts';
-import {
-  isRunning,
-  processOf,
-  roleModeOf,
-  type Site,
-  type SiteMember,
-  awaitGroupMaster,
-} from '../../../lab/upgrade/site.ts';
-import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
+import { isRunning, processOf, type Site, type SiteMember, awaitGroupMaster } from '../../../lab/upgrade/site.ts';
+import { logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { isSynchronous } from '../../../lab/upgrade/script/synchronous-replication.ts';
 import type { DisconnectionTrialResult } from './disconnection-trial.ts';
 import type { ElectionTrialResult } from './election-trial.ts';
@@ -22,6 +15,7 @@ import { absentKeys } from '../../../lab/judge/account.ts';
 import { arrivalEvidence } from '../../../lab/judge/history/messages-reading.ts';
 import { keyRows } from '../../../lab/judge/history/ledger.ts';
 import { judgeMessages } from '../../../lab/judge/messages/messages.ts';
+import { commitLogFolders, roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 /** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */
 export interface GroupFailoverResult {
@@ -150,7 +144,7 @@ async function successorsIn(
   { deadlines }: Profile,
 ): Promise<readonly SiteMember[]> {
   if (modeOf(master) === 'fixed') return slaves;
-  const poll = () => site.observer.record(group);
+  const poll = () => site.cluster.observer.record(group);
   const record = await until(`the controllers know ${group}`, poll, Boolean, { deadlineMs: deadlines.online });
   const inSync = record!.inSyncReplicas;
   return slaves.filter(({ address }) => inSync.some(({ brokerAddress }) => brokerAddress === address));

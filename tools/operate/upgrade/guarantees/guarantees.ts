@@ -4,8 +4,8 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import { accessControlOf } from '../../../model/deployment/access-control.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { listeningPortsOf } from '../../../model/deployment/ports.ts';
-import { isConfiguredMaster, roleModeOf } from '../../../lab/upgrade/site.ts';
 import { copiesGuaranteed, waitsForSlave } from '../../../lab/upgrade/script/synchronous-replication.ts';
+import { isConfiguredMaster, roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 /**
  * The properties of a broker that an upgrade should preserve. These names and the values from `guaranteesOf` are stored

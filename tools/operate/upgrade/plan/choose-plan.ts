@@ -9,7 +9,6 @@ import {
   demonstratesHarm,
   readPlanForCluster,
 } from '../../../lab/upgrade/plan-file.ts';
-import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import {
   type PlanFit,
   planFitOf,
@@ -22,6 +21,7 @@ import {
 import { goalText, otherPlansText } from './goal-text.ts';
 import { alternativesAdvice } from './alternatives.ts';
 import { nameableServersOf } from './nameable-servers.ts';
+import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 /** The plan or goal that the user requested. With neither, the plan is chosen from the files. */
 export interface PlanRequest {

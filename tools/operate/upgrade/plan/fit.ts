@@ -10,7 +10,7 @@ import {
   upgradedRoles,
 } from '../../../lab/upgrade/script/plan-requirements.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { type SiteMember } from '../../../lab/upgrade/site.ts';
 import {
   planAddsControllers,
   describeMissingFiles,
@@ -19,6 +19,7 @@ import {
 } from '../site/joining.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { PlannedFiles } from './new-files.ts';
+import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 export interface PlanFit {
   readonly plan: UpgradePlan;

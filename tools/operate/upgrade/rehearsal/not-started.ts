@@ -58,6 +58,6 @@ async function silentOf(site: Site): Promise<SiteMember[]> {
 async function isThere(member: SiteMember, site: Site): Promise<boolean> {
   if (processOf(member).state !== 'running' || !(await member.prepared.isReady())) return false;
   if (member.group === null) return true;
-  const listings = await site.observer.listings(member.group);
+  const listings = await site.cluster.observer.listings(member.group);
   return listings.some(({ master, slaves }) => master === member.address || slaves.includes(member.address));
 }

@@ -7,12 +7,8 @@ import { SetupError } from '../../../base/errors.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { capabilities, type Capability } from '../../../lab/targets/capabilities.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
-import { createLoadTopic, topic } from '../../../lab/upgrade/load/load-topic.ts';
-import { PlanRunner } from '../../../lab/upgrade/run/plan-runner.ts';
 import type { PlanEvent, PlanResult } from '../../../lab/upgrade/run/plan-result.ts';
-import { ProductionLoad } from '../../../lab/upgrade/load/production-load.ts';
-import { demonstratesHarm, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
+import { type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { unbatchedTransactionSettings, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
 import {
   type InitialMasters,
@@ -20,11 +16,7 @@ import {
   expandPlanToScript,
   expectedMasters,
 } from '../../../lab/upgrade/script/script.ts';
-import { isRunning, processOf } from '../../../lab/upgrade/site.ts';
 import type { Violation } from '../../../lab/judge/history/ledger.ts';
-import { auditNotes } from '../../../lab/audit/notes.ts';
-import { SiteAudit } from '../../../lab/upgrade/site-audit.ts';
-import { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import {
   type DisconnectionTrialResult,
   type DisconnectionCase,
@@ -47,9 +39,11 @@ import { prepareUserSite, type UserSite } from '../site/user-site.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { type FailoverTrialResults, runFailoverTrial, synchronousGroups } from '../guarantees/failover-trial.ts';
 import { createScratchFolder, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
-import { rehearseRollback, type RollbackResult, warmUpMessageCount } from './rollback.ts';
+import { rehearseRollback, type RollbackResult } from './rollback.ts';
 import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 import { type RehearsalEvidence, judgeRehearsal, rehearsalHistories } from './result/history-verdict.ts';
+import { UpgradeRun, type UpgradeRunOptions } from '../../../lab/upgrade/upgrade-run.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 export interface RehearsalOptions {
   readonly servers: readonly DeployedServer[];
@@ -180,17 +174,14 @@ export class Rehearsal implements AsyncDisposable {
 
   async run(): Promise<RehearsalResult> {
     const {
-      plan,
-      seed,
       evidenceFolder,
       profile,
       onEvent,
       onProgress,
       mayGoOn,
-      showTheLoss,
       wayBack = false,
       failover = false,
-      without = [],
+      proxies = [],
     } = this.#options;
     const { site, withUserPaths } = this.#userSite;
     const { deadlines } = readProfile(profile);
@@ -198,72 +189,38 @@ export class Rehearsal implements AsyncDisposable {
     const { signal } = this.#disposal;
     const userStores = await copyUserStores({ ...this.#options, userSite: this.#userSite, script }, signal);
     onProgress('starting the cluster in its pre-upgrade state', 'start');
-    const groups = site.groups(false);
     const deadline = { deadlineMs: deadlines.online };
-    await using traffic = new AsyncDisposableStack();
-    const shared = { site, seed, evidenceFolder, deadline };
-    let production: ProductionLoad | undefined;
-    await this.#runStartupPart(async () => {
-      await this.#startAll();
-      await awaitCondition('online', site, groups, readProfile(profile));
-      const { from, to, proxies = [] } = this.#options;
-      // Create the production workload's topics before the rehearsal's main topic, so that a slave that has copied the
-      // main topic has the others too.
-      if (!demonstratesHarm(plan))
-        production = traffic.use(
-          await ProductionLoad.start({ ...shared, plan, without, targets: [from, to], hasProxy: proxies.length > 0 }),
-        );
-      for (const group of groups) await createLoadTopic(site, group, readProfile(profile));
-    });
-    if (showTheLoss) {
-      // A slave with a fixed role copies topics only every 10 s, and without the topic it would accept no messages as
-      // master.
-      onProgress("waiting until the slaves have the rehearsal's topic");
-      await awaitCondition('topics known', site, groups, readProfile(profile));
-    }
-    const load = traffic.use(
-      await UpgradeLoad.start({
-        ...shared,
-        plan: without.includes('delayed') ? undefined : plan,
-        production,
-        topic,
-        rate: messagesPerSecond,
-      }),
-    );
-    onProgress('sending and consuming');
-    await this.#runStartupPart(() => load.awaitFlow(groups, warmUpMessageCount));
-    const synchronous = synchronousGroups(site);
     const shownIssues: string[] = [];
     const notChecked = new Set<string>();
-    const audit = new SiteAudit(site, plan, load, deadlines, (kind, value, text) => {
-      if (kind === auditNotes.knownIssue) shownIssues.push(String(value));
-      else if (kind === auditNotes.notChecked) notChecked.add(String(value));
-      else if (kind === auditNotes.skipped) notChecked.add(capabilities[value as Capability]);
-      else onProgress(text);
-    });
-    await audit.begin();
-    await audit.awaitCopiedChanges();
-    const runner = await PlanRunner.prepare({
+    await using upgrade = await this.#start({
+      ...this.#options,
       site,
-      plan,
-      load,
-      deadlines,
-      onEvent: (event) => onEvent(eventIn(withUserPaths, event)),
-      surviving: audit.surviving,
-      showTheLoss,
+      profile: readProfile(profile),
+      rate: messagesPerSecond,
+      hasProxy: proxies.length > 0,
       provokes: true,
-      mayGoOn: async (step) => {
+      isThorough: true,
+      observe(kind, value, text) {
+        if (kind === auditNotes.knownIssue) shownIssues.push(String(value));
+        else if (kind === auditNotes.notChecked) notChecked.add(String(value));
+        else if (kind === auditNotes.skipped) notChecked.add(capabilities[value as Capability]);
+        else onProgress(text);
+      },
+      onEvent: (event) => onEvent(eventIn(withUserPaths, event)),
+      async mayGoOn(step) {
         const goesOn = (await mayGoOn?.(step)) ?? true;
         signal.throwIfAborted();
         return goesOn;
       },
     });
+    const { runner, load } = upgrade;
+    const synchronous = synchronousGroups(site);
     const executed = resultIn(withUserPaths, await runner.run());
     const checked = executed.outcome === 'completed' || executed.outcome === 'stopped';
     onProgress('comparing acknowledged messages with stored messages', 'check');
     const isUpgraded = executed.outcome === 'completed' && executed.harms.length === 0;
-    if (isUpgraded) await audit.check();
-    const broken = audit.found.map(({ check, rows, text }) => ({ check, rows, text: withUserPaths(text) }));
+    if (isUpgraded) await upgrade.audit();
+    const broken = upgrade.found.map(({ check, rows, text }) => ({ check, rows, text: withUserPaths(text) }));
     const goesBack = wayBack && isUpgraded && runner.noReturn === null;
     const messageCheck = checked ? withBroken(await load.checkMessages(goesBack), broken) : null;
     await load.off();
@@ -281,19 +238,17 @@ export class Rehearsal implements AsyncDisposable {
     const trial = killed && { restart: killed.restart, electable: cases.flatMap((otherCase) => otherCase.groups) };
     const context = {
       userSite: this.#userSite,
-      runner,
-      load,
-      audit,
+      upgrade,
       profile: readProfile(profile),
       onProgress,
       signal,
     };
     const back = goesBack && hasAll ? await rehearseRollback(context, trial) : null;
-    if (back?.result.failure === null) await audit.check();
-    await traffic.disposeAsync();
+    if (back?.result.failure === null) await upgrade.audit();
+    await upgrade[Symbol.asyncDispose]();
     const disconnected = killed === null ? [] : await this.#disconnectMasters(cases);
     const evidence = judgeRehearsal(rehearsalHistories(evidenceFolder));
-    const violations = audit
+    const violations = upgrade
       .unexplained(evidence.violations)
       .map((violation) => Object.assign(violation, { text: withUserPaths(violation.text) }));
     return {
@@ -336,10 +291,10 @@ export class Rehearsal implements AsyncDisposable {
     await this.#resources.disposeAsync();
   }
 
-  /** Runs a part of the cluster startup. Throws `ClusterNotStarted` if it fails. */
-  async #runStartupPart(work: () => Promise<void>): Promise<void> {
+  /** Throws `ClusterNotStarted` if the cluster or its load does not start. */
+  async #start(options: UpgradeRunOptions): Promise<UpgradeRun> {
     try {
-      await work();
+      return await UpgradeRun.start(options);
     } catch (thrown) {
       if (thrown instanceof SetupError || this.#disposal.signal.aborted) throw thrown;
       const { site, withUserPaths } = this.#userSite;
@@ -347,24 +302,6 @@ export class Rehearsal implements AsyncDisposable {
       const faults = doctorNotes(this.files).flatMap(({ when, text }) => (when === 'before' ? [text] : []));
       throw await clusterNotStartedError(site, withUserPaths(errorText(thrown)), { evidenceFolder, shown, faults });
     }
-  }
-
-  async #startAll(): Promise<void> {
-    const { site } = this.#userSite;
-    const { deadlines } = readProfile(this.#options.profile);
-    const masters = new Set(expectedMasters(site).values());
-    const waves = [
-      site.members.filter(({ role }) => role !== 'broker'),
-      site.members.filter((member) => masters.has(member)),
-      site.members.filter((member) => member.role === 'broker' && !masters.has(member)),
-    ];
-    for (const wave of waves) {
-      const starting = wave.filter(({ joins }) => !joins).map(processOf);
-      await Promise.all(starting.map((process) => process.start()));
-      await Promise.all(starting.map((process) => process.waitReady(deadlines.ready)));
-    }
-    if (!site.members.some(isRunning))
-      throw new SetupError('This plan cannot be rehearsed, because no server runs before its first step.');
   }
 }
 

@@ -6,7 +6,7 @@ import { rehearseRollback } from './rollback.ts';
 const contextWith = (awaitFlow: () => Promise<void>) =>
   ({
     userSite: { site: { groups: () => ['g'] }, withUserPaths: String },
-    load: { awaitFlow },
+    upgrade: { load: { awaitFlow } },
     onProgress: () => undefined,
     signal: new AbortController().signal,
   }) as unknown as Parameters<typeof rehearseRollback>[0];

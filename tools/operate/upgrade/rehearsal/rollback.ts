@@ -3,13 +3,11 @@ import { ConditionFailure, NotYet } from '../../../base/errors.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { longestDowntimes } from '../../../lab/upgrade/load/load.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
-import type { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { WriteGap } from '../../../lab/upgrade/load/write-gaps.ts';
-import type { PlanRunner } from '../../../lab/upgrade/run/plan-runner.ts';
 import { type ElectionTrialResult, runElectionTrial } from '../guarantees/election-trial.ts';
 import type { UserSite } from '../site/user-site.ts';
 import type { RehearsalPhase } from './terminal/progress.ts';
-import type { SiteAudit } from '../../../lab/upgrade/site-audit.ts';
+import { type UpgradeRun, warmUpMessageCount } from '../../../lab/upgrade/upgrade-run.ts';
 
 export interface RollbackResult {
   readonly ms: number;
@@ -24,9 +22,7 @@ export interface RollbackResult {
 
 interface RollbackContext {
   readonly userSite: UserSite;
-  readonly runner: PlanRunner;
-  readonly load: UpgradeLoad;
-  readonly audit: SiteAudit;
+  readonly upgrade: UpgradeRun;
   readonly profile: Profile;
   readonly onProgress: (text: string, phase?: RehearsalPhase) => void;
   readonly signal: AbortSignal;
@@ -39,9 +35,6 @@ interface OpenTrial {
   readonly electable: readonly string[];
 }
 
-/** The number of messages that a group must have acknowledged and delivered before it counts as serving. */
-export const warmUpMessageCount = 50;
-
 /**
  * Rehearses the rollback of every step. If a trial failover is in progress, it first ends with an election, because a
  * rollback has more to do after a failover.
@@ -50,11 +43,11 @@ export async function rehearseRollback(
   context: RollbackContext,
   trial: OpenTrial | null,
 ): Promise<{ readonly result: RollbackResult; readonly elections?: readonly ElectionTrialResult[] }> {
-  const { userSite, load, signal } = context;
+  const { userSite, upgrade, signal } = context;
   let elections: ElectionTrialResult[] | undefined;
   try {
     elections = trial === null ? [] : await endTrial(context, trial);
-    await load.awaitFlow(userSite.site.groups(false), warmUpMessageCount);
+    await upgrade.load.awaitFlow(userSite.site.groups(false), warmUpMessageCount);
   } catch (thrown) {
     if (signal.aborted || trial === null) throw thrown;
     const failure = `it could not begin, because the brokers did not recover from the trial failover. --no-failover skips the trial. ${userSite.withUserPaths(errorText(thrown))}`;
@@ -64,21 +57,22 @@ export async function rehearseRollback(
 }
 
 async function endTrial(
-  { userSite, load, audit, profile, onProgress }: RollbackContext,
+  { upgrade, profile, onProgress }: RollbackContext,
   { restart, electable }: OpenTrial,
 ): Promise<ElectionTrialResult[]> {
   await restart();
   if (electable.length === 0) return [];
   onProgress('trial failover: killing the masters, and waiting for an election', 'elect');
   // Apache's brokers mix up their epochs if a master is replaced before it has written anything.
-  await load.awaitFlow(electable, warmUpMessageCount);
-  await audit.awaitCopiedChanges();
-  const elections = await runElectionTrial(userSite.site, load, electable, profile);
-  await audit.check();
+  await upgrade.load.awaitFlow(electable, warmUpMessageCount);
+  await upgrade.awaitCopiedChanges();
+  const elections = await runElectionTrial(upgrade, electable, profile);
+  await upgrade.audit();
   return elections;
 }
 
-async function rollBack({ userSite, runner, load, onProgress }: RollbackContext): Promise<RollbackResult> {
+async function rollBack({ userSite, upgrade, onProgress }: RollbackContext): Promise<RollbackResult> {
+  const { runner, load } = upgrade;
   const groups = userSite.site.groups(false);
   onProgress('rolling back every step, in reverse order');
   const fromMs = Date.now();

@@ -1,8 +1,9 @@
 import { t } from '../../../base/text/language.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { type SiteMember } from '../../../lab/upgrade/site.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script-step.ts';
+import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 const stoppedSlave = () =>
   t`While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.`;

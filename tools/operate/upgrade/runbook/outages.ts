@@ -1,10 +1,10 @@
 import { t } from '../../../base/text/language.ts';
 import type { InitialMasters, ScriptStep } from '../../../lab/upgrade/script/script.ts';
-import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
 import { resumesWrites, stopsWrites } from '../../../lab/upgrade/script/planned-stops.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 /** A period in which a group accepts no writes. */
 export interface Outage {

@@ -7,11 +7,11 @@ import { parseProperties } from '../../../../reference-impl/config/properties.ts
 import { propertiesText } from '../../../base/text/properties-text.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import { settingChangesInCopy } from '../../../lab/user-cluster/copy-settings.ts';
 import { reserveLabAddresses } from './lab-addresses.ts';
 import { rewriteConfig } from './rewrite.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
+import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 function copyOf(...[server, given]: Parameters<typeof rewriteConfig>) {
   const config = rewriteConfig(server, given);

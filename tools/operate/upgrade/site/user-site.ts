@@ -36,6 +36,7 @@ import { operationsWithoutStartFile } from '../../../lab/upgrade/instructions/op
 import { controllerFolderName } from '../../../model/deployment/home-folder.ts';
 import { finalControllers } from '../../../lab/upgrade/run/final-controllers.ts';
 import { storeFolderKey } from '../../../model/deployment/data-paths.ts';
+import { Cluster } from '../../../lab/cluster/cluster.ts';
 
 export interface UserSiteOptions {
   readonly servers: readonly DeployedServer[];
@@ -140,7 +141,6 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       note: timeline.note,
       tls: { options: tls.optionsOf(server), client: tls.client },
     });
-    resources.use(prepared);
     changes.set(server, [...settingChangesInCopy(server.file, config), ...entry.changes]);
     const { host } = parseAddress(server.address);
     const { address, name } = server;
@@ -175,19 +175,9 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   };
   const byServer = new Map(servers.map((server) => [server, memberOf(server)]));
   const apart = plan.start.controllersMove ? prepareControllerMoves(byServer) : [];
-  for (const { prepared } of apart) resources.use(prepared);
   const clusterName = servers.find(({ role }) => role === 'broker')!.file.text('brokerClusterName');
-  const site = resources.use(
-    new Site({
-      members: [...byServer.values(), ...apart],
-      from,
-      to,
-      clusterName,
-      timeline,
-      account: access.account,
-      tls: tls.client,
-    }),
-  );
+  const cluster = resources.use(Cluster.empty(timeline, options.profile, { account: access.account, tls: tls.client }));
+  const site = new Site({ members: [...byServer.values(), ...apart], from, to, clusterName, cluster });
   const servedBy = new Map([...byServer].map(([server, member]) => [member, server]));
   const serverOf = (member: SiteMember) => servedBy.get(member) ?? null;
   const owned = resources.move();

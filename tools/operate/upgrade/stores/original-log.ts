@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { type SegmentFile, segmentFiles } from '../../../lab/traffic/commit-log.ts';
 import { isRunning, type Site, type SiteMember } from '../../../lab/upgrade/site.ts';
-import { commitLogFolders, type LogEnds, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
+import { type LogEnds, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { commonPrefixEnd } from './same-log.ts';
+import { commitLogFolders } from '../../../lab/cluster/cluster-server.ts';
 
 export interface OriginalLog {
   readonly member: SiteMember;

@@ -1,7 +1,7 @@
 import { commitLogEndOfStore } from '../../../lab/upgrade/stores/closed-store.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
-import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
-import { commitLogFolders, hasDledgerLog } from '../../../lab/upgrade/stores/stores.ts';
+import { type SiteMember } from '../../../lab/upgrade/site.ts';
+import { hasDledgerLog } from '../../../lab/upgrade/stores/stores.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { readBrokerStore } from '../../../model/deployment/store/store-facts.ts';
 import { type OriginalLog, originalLogOf } from './original-log.ts';
@@ -18,6 +18,7 @@ import {
 } from './store-copy.ts';
 import { type GivenStore, storeProblemsOf } from './store-problems.ts';
 import type { UserSite } from '../site/user-site.ts';
+import { commitLogFolders, isConfiguredMaster, roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 export interface UserStoresOptions {
   readonly userSite: UserSite;

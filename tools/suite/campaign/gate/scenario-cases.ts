@@ -18,6 +18,7 @@ import type { SimulationRunner } from '../simulated/runner.ts';
 import type { GateCase } from './build-runs.ts';
 import { observationOfRun, observationOfScenario } from './symptoms.ts';
 import { seedOfAttempt } from './grid.ts';
+import { auditChecks } from '../../../lab/assertions/checks/audit-checks.ts';
 
 export type RequestedBuild = Pick<ConformanceRequest, 'target' | 'fixes' | 'knownFailing'>;
 
@@ -95,5 +96,5 @@ function storedRepeats({ messages, evidence }: ScenarioResult, runFolder: string
   if (messages?.duplicated === undefined || evidence === null) return {};
   const history = readHistory(path.join(runFolder, evidence));
   const sends = history.readings.flatMap((reading) => (reading.type === 'messages' ? reading.sends : []));
-  return repeatsByKind(judgeHistory(history).duplicates, sends);
+  return repeatsByKind(judgeHistory(history, auditChecks).duplicates, sends);
 }

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { displayPath } from '../../../base/paths/user-folder.ts';
-import { type CheckName, violationsInFailure } from '../../../lab/judge/checks.ts';
+import { violationsInFailure } from '../../../lab/judge/checks.ts';
 import { auditStep, failedSteps, markStepFailed, failureFieldsOf } from '../../report/decide.ts';
 import { failureDetailsOfStep } from '../../report/failure-details.ts';
 import { renderHtml } from '../../report/html/page.ts';
@@ -101,7 +101,7 @@ function failureLines(step: StepResult, { broken }: ScenarioResult): string[] {
     const { summary, singular, examples } = violation;
     const row = readableJson(examples[0] ?? '');
     const example = row === '' || row.length > valueLengthMax ? '' : ` (first: ${row})`;
-    const expected = checkDescriptions[violation.check as CheckName]?.[0] ?? `the check "${violation.check}" passes`;
+    const expected = checkDescriptions[violation.check]?.[0] ?? `the check "${violation.check}" passes`;
     return { expected, seen: (singular ?? summary) + example };
   });
   const fallback = { expected: step.kind === 'Outcome' ? step.text : 'the step succeeds' };

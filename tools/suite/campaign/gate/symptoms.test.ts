@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import { failedStepWith } from '../../report/fixture/failed.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import { repeatsByKind } from '../simulated/repeats.ts';
 import type { SimulatedRun } from '../simulated/simulate.ts';
 import { isEqualRun, isFarWorse, observationOfRun, observationOfScenario } from './symptoms.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 const clean = {
   violations: [],

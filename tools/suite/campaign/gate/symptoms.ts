@@ -2,7 +2,6 @@
 // explains them.
 import { isDeepStrictEqual } from 'node:util';
 import type { ViolatedInvariant } from '../../../base/failure.ts';
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import { masterFailureObservations } from '../../../lab/assertions/roles/lost-masters.ts';
 import type { SimulationRunTrace } from '../../../lab/host/simulated/inventory.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
@@ -18,6 +17,7 @@ import type { JudgedRun } from '../simulated/runner.ts';
 import { longestWriteOutages } from '../simulated/write-stops.ts';
 import { type SymptomSamples, sumOf } from './rank-test.ts';
 import type { ExplainedViolation } from '../../../lab/audit/known-findings.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 export interface RunObservation {
   readonly symptoms: Readonly<Record<string, number>>;

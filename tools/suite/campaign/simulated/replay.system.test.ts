@@ -9,6 +9,7 @@ import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { writeEvidence } from './evidence.ts';
 import { SimulationRunner } from './runner.ts';
 import { pairWith } from './schedule.fixture.ts';
+import { auditChecks } from '../../../lab/assertions/checks/audit-checks.ts';
 
 test('seeds replay on Apache RocketMQ, in a new JVM and after others, and leave a history for the judge', {
   skip: await skipWithoutSimulator(),
@@ -31,7 +32,7 @@ test('seeds replay on Apache RocketMQ, in a new JVM and after others, and leave 
 
   await using folder = await temporaryFolder();
   writeEvidence(folder.path, runs.at(-1)!, { replay: String, confirm: String });
-  const { acknowledged, found, deleted } = judgeHistory(readHistory(folder.path)).account;
+  const { acknowledged, found, deleted } = judgeHistory(readHistory(folder.path), auditChecks).account;
   assert.ok(found > 50);
   assert.equal(found + deleted, acknowledged);
 });

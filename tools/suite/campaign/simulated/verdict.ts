@@ -1,10 +1,10 @@
 import { readProcessEvidence } from '../../../lab/audit/process-files.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
-import { attributeSimulatedViolations } from '../../../lab/judge/credit/simulated.ts';
 import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
 import type { FailureCause } from '../cause.ts';
 import type { SimulatedRun } from './simulate.ts';
 import { violationText } from './story.ts';
+import { attributeViolations } from '../../../lab/judge/credit/credit.ts';
 
 export interface SimulatedVerdict {
   readonly verdict: 'pass' | 'deviates' | 'fail' | 'inconclusive';
@@ -35,11 +35,15 @@ export function judgeSimulatedRun(
       ? { verdict: 'pass', cause: null }
       : { verdict: 'inconclusive', cause: null, error: `There is no evidence for ${open.join(', ')}.` };
   const processes = readProcessEvidence(folder);
-  const { issues, unexplained } = attributeSimulatedViolations(violations, expected, processes);
+  const credits = attributeViolations(violations, { in: 'search' }, expected, processes);
+  const issues = [...new Set(credits.flatMap((credit) => credit.issues))];
+  const unexplained = violations.filter((_, i) => !credits[i]!.isComplete);
   const worst = unexplained.find(isLoss) ?? unexplained[0];
   if (worst === undefined)
     return { verdict: 'deviates', cause: { text: issues.join(', '), isKnown: true }, knownIssues: issues };
-  const like = attributeSimulatedViolations([worst], unexpected, processes).issues.join(' or ');
+  // The build should not have these issues, so its release must not rule them out.
+  const anyRelease = unexpected.map((issue) => Object.assign({}, issue, { affected: '*' }));
+  const like = attributeViolations([worst], { in: 'search' }, anyRelease, processes)[0]!.issues.join(' or ');
   const { check, id } = worst;
   const key = { kind: 'violation', check, ...(id && { id }), ...(like && { fields: { like } }) } as const;
   return {

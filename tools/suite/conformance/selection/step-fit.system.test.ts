@@ -96,3 +96,11 @@ test('a step is accepted if an earlier one may have met its prerequisite', () =>
 test('a generated scenario is not refused, because it skips the steps that do not fit', () => {
   assert.deepEqual(misfitsOfSteps([elected, '2 slaves are killed'], '@as-far-as-possible\n'), []);
 });
+
+test('a setting that would reach no server is refused on its own line', () => {
+  const refusalOf = (setting: string, group: string) => misfitsOfSteps([`brokers with ${setting}`, group]).join();
+  assert.match(refusalOf('enableControllerMode=false', elected), /feature:3: .*the lab gives broker-a elected roles/);
+  assert.match(refusalOf('listenPort=10911', elected), /feature:3: .*listenPort=10911: the lab assigns this key/);
+  assert.match(refusalOf('brokerRole=SLAVE', fixed), /feature:3: .*the lab gives broker-a fixed roles/);
+  assert.equal(refusalOf('enableControllerMode=true', elected), '');
+});

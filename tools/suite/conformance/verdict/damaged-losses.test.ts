@@ -25,6 +25,7 @@ import type { ScenarioResult } from '../../report/types.ts';
 import { verdictReasonText, failureRemarks } from '../../report/verdict.ts';
 import { isOfLedger, type LedgerReading, withoutMessages } from '../fixture/damage.ts';
 import { hasQueueOffset, isReceipt } from '../../../lab/judge/history/rows.ts';
+import { auditChecks } from '../../../lab/assertions/checks/audit-checks.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -81,7 +82,7 @@ for (const name of testVariants([
   test(`one more missing message is a new failure, and so is an empty master: ${name}`, () => {
     const { history, before, judged, gate, without } = recorded(name);
     assert.deepEqual([before.verdict, gate(before)], ['deviates', 0]);
-    const { fates } = judgeHistory(history);
+    const { fates } = judgeHistory(history, auditChecks);
     const isFound = (key: string) => fates.get(key)?.class === 'found';
     // The message next to a lost tail cannot be told from that tail.
     const sends = history.readings

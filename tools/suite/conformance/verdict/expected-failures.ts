@@ -1,5 +1,4 @@
 // Writes a run's file of expected failures, and finds the lines of the user's file that are out of date.
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import type { TargetCodeChanges } from '../../../lab/cluster/prepare-rules.ts';
 import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
 import { inheritedRelease } from '../../../lab/targets/target.ts';
@@ -20,6 +19,7 @@ import {
 import { simulatedIssues, simulatedIssuesOf } from '../../../model/known-issues/simulated-issues.ts';
 import type { RunReport } from '../../report/types.ts';
 import { isScenarioInSymptom } from '../../../lab/judge/credit/credit.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 type Results = Pick<RunReport, 'scenarios' | 'buildIssues' | 'knownFailing'>;
 
@@ -60,7 +60,8 @@ export function knownFailingText(report: Results): string {
     audit !== undefined ||
     shows.some(
       (symptom) =>
-        symptom.scenarios === undefined || scenarios.some((scenario) => isScenarioInSymptom(symptom, scenario)),
+        symptom.in !== 'search' &&
+        (symptom.scenarios === undefined || scenarios.some((scenario) => isScenarioInSymptom(symptom, scenario))),
     );
   const possible = knownIssues()
     .filter((issue) => buildIssues.includes(issue.id) && canShow(issue))

@@ -6,7 +6,6 @@ import { after, test } from 'node:test';
 import { migrateResult } from '../../report/migration/results.ts';
 import type { MessageOrigin, ViolatedInvariant } from '../../../base/failure.ts';
 import { matchingLineTimes } from '../../../lab/judge/credit/log-times.ts';
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { violationFailure } from '../../../lab/run/violations.ts';
@@ -27,6 +26,8 @@ import { readProcessEvidence } from '../../../lab/audit/process-files.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 import { Judge } from '../../../lab/judge/judge.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
+import { symptomsIn } from '../../../model/known-issues/symptom.ts';
 
 const issues = applicableIssues(knownIssues(), [{ role: 'broker', version: '5.5.1', original: false }]);
 const folder = await temporaryFolder();
@@ -161,11 +162,13 @@ test('the timer explains only the messages that it logs as dropped', () => {
 });
 
 test('every symptom that is a loss has a mechanism, and the final audit lets no loss pass', () => {
-  for (const { id, shows = [], audit } of knownIssues()) {
+  for (const issue of knownIssues()) {
+    const { id } = issue;
     const hasLoss = (signature: { readonly check?: readonly string[]; readonly id?: readonly string[] }) =>
       signature.check?.some((check) => isLoss({ check, id: signature.id?.[0] }));
-    for (const { failure, loses } of shows) assert.equal(loses !== undefined, failure.some(hasLoss), id);
-    assert.ok(!audit?.findings?.some(hasLoss), id);
+    for (const { failure, loses } of symptomsIn(issue, 'scenario'))
+      assert.equal(loses !== undefined, failure.some(hasLoss), id);
+    assert.ok(!symptomsIn(issue, 'audit').some(({ failure }) => failure.some(hasLoss)), id);
   }
 });
 

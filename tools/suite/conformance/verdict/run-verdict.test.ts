@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deliveryWaitId } from '../../../base/retry-rule.ts';
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import type { RecordedResult } from '../../../model/known-issues/recorded-results.ts';
 import { baselineOfRun, withBaselineComparison } from '../../published/compare.ts';
 import { compareRuns } from '../../published/run-differences.ts';
@@ -13,6 +12,7 @@ import { mergeWithRerun } from './confirm.ts';
 import { failOnSummaryText } from '../../report/text/fail-on.ts';
 import { conformanceExitCode } from './exit-code.fixture.ts';
 import { scenarioWith } from '../scenario.fixture.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 const passed = scenarioWith('x');
 const failed = scenarioWith('x', failedStepWith([{ check: 'contents' }]));

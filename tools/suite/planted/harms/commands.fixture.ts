@@ -11,6 +11,7 @@ import type { FailureDetails } from '../../../base/failure.ts';
 import { violationsInFailure } from '../../../lab/judge/checks.ts';
 import { judgeHistory } from '../../../lab/judge/judge.ts';
 import { readDurations } from '../../report/scenarios/shards.ts';
+import { auditChecks } from '../../../lab/assertions/checks/audit-checks.ts';
 
 const fixture = (name: string) => path.join(import.meta.dirname, 'fixture', name);
 const samples = ['namesrv', 'broker-0', 'broker-1'].map((name) => `configs/samples/${name}.conf`);
@@ -73,7 +74,9 @@ export function runCommand(args: readonly string[], output: string, env: Readonl
 /** The violated checks in the histories below a folder, and the checks and waits that failed in its reports. */
 export function failuresIn(output: string): string[] {
   const found = (name: string) => globSync(`**/${name}`, { cwd: output }).map((file) => path.join(output, file));
-  const findings = found(historyFileName).flatMap((file) => judgeHistory(readHistory(path.dirname(file))).findings);
+  const findings = found(historyFileName).flatMap(
+    (file) => judgeHistory(readHistory(path.dirname(file)), auditChecks).findings,
+  );
   const results = found('report.json').flatMap(
     (file) => (JSON.parse(readFileSync(file, 'utf8')) as RunReport).scenarios,
   );

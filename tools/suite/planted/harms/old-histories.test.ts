@@ -8,6 +8,7 @@ import { brotliDecompressSync } from 'node:zlib';
 import { judgeHistory } from '../../../lab/judge/judge.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readRun } from './recordings.fixture.ts';
+import { auditChecks } from '../../../lab/assertions/checks/audit-checks.ts';
 
 /**
  * The old readings of each, and the acknowledged, found and deleted messages of its histories according to that commit.
@@ -29,7 +30,7 @@ for (const [name, { types, counts }] of Object.entries(recordings))
     const file = path.join(import.meta.dirname, 'fixture', `${name}.json.br`);
     const text = brotliDecompressSync(readFileSync(file)).toString();
     for (const type of types) assert.ok(text.includes(String.raw`\"type\":\"${type}\"`), type);
-    const accounts = readRun(name, scratch.path).histories.map((history) => judgeHistory(history).account);
+    const accounts = readRun(name, scratch.path).histories.map((history) => judgeHistory(history, auditChecks).account);
     assert.deepEqual(
       accounts.map(({ acknowledged, found, deleted }) => [acknowledged, found, deleted]),
       counts,

@@ -29,6 +29,7 @@ import { exitCodeAfter } from '../../../operate/upgrade/testing/conclusion.fixtu
 import { scheduleOfCases } from '../../campaign/run-schedules.fixture.ts';
 import { violationsInFailure } from '../../../lab/judge/checks.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
+import { auditChecks } from '../../../lab/assertions/checks/audit-checks.ts';
 
 interface Outcome {
   readonly verdict: string;
@@ -157,7 +158,7 @@ function ofSearch(run: HealthyRun, scratch: string): Outcome {
 
 function ofSimulation({ histories: [history] }: HealthyRun, folder: string): Outcome {
   mkdirSync(folder);
-  const violations = judgeHistory(history!).findings.map(({ violation }) => violation);
+  const violations = judgeHistory(history!, auditChecks).findings.map(({ violation }) => violation);
   const run = judgeSimulatedRun({ violations, folder }, []);
   return {
     verdict: run.verdict,

@@ -1,17 +1,17 @@
 // Gives the results that earlier versions stored in reports and journals the fields that they have today.
 import path from 'node:path';
 import { z } from 'zod';
-import type { FailureDetails, SingleFailure } from '../../../base/failure.ts';
+import type { FailureDetails, SingleFailure, ViolatedInvariant } from '../../../base/failure.ts';
 import { textSchema } from '../../../base/input/settings-file.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import { withNotedIssues } from '../known-issues.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import { withStableKeys } from '../scenarios/scenario-names.ts';
 import { withFullStop } from '../text/plain-failure.ts';
 import type { RunReport, ScenarioResult, StepResult } from '../types.ts';
 import { parseOldDeviation, parseOldFailure, parseOldViolation } from './sentences.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 export function migrateReport(report: RunReport): RunReport {
   const keys = new Map(withStableKeys(report.scenarios).map(([key, scenario]) => [scenario, key]));
@@ -56,8 +56,15 @@ function presentDetails(stored: FailureDetails): FailureDetails {
 
 /** A flag once marked a failed safety assertion. A violation of an unlisted check means the same. */
 function presentFailure({ safety, ...failure }: SingleFailure & { readonly safety?: true }): SingleFailure {
-  if (!safety || failure.violations !== undefined) return failure;
+  if (failure.violations !== undefined) return { ...failure, violations: failure.violations.map(withClass) };
+  if (!safety) return failure;
   return { ...failure, violations: [{ check: 'safety-assertion', id: failure.id, fields: failure.fields }] };
+}
+
+/** A table once said that these are liveness checks. Their violations now say so themselves. */
+function withClass(violation: ViolatedInvariant): ViolatedInvariant {
+  const isLiveness = ['index', 'slave-ends', 'answers'].includes(violation.check);
+  return isLiveness ? { ...violation, dependsOnTiming: true } : violation;
 }
 
 /** The audit once noted a known loss of timer or delayed messages under this name, and passed. */

@@ -9,7 +9,7 @@ import { realProcessesCommand, replayCommand } from '../replay.ts';
 import { featureFileText } from '../text/feature-file.ts';
 import { isSmallEnoughToNarrate } from '../text/narrative.ts';
 import { scenariosNeedingRealProcesses } from '../text/real-only.ts';
-import { failedStep, failureReasonOf, severityRank } from '../text/reason.ts';
+import { failedStep, failureReasonOf, severityRank, otherViolationTexts } from '../text/reason.ts';
 import type { RunReport, ScenarioResult, StepResult } from '../types.ts';
 import { verdictReasonText, failureRemarks, verdictLabel } from '../verdict.ts';
 
@@ -95,7 +95,8 @@ function stepsBlock(scenario: ScenarioResult): string {
   const { name, requirements, uri, line, steps } = scenario;
   const decisive = failedStep(scenario);
   const failed = failedSteps(steps);
-  const reason = [verdictReasonText(scenario), ...failureRemarks(scenario)].map((text) => `      ${text}`);
+  const remarks = [...otherViolationTexts(scenario), ...failureRemarks(scenario)];
+  const reason = [verdictReasonText(scenario), ...remarks].map((text) => `      ${text}`);
   const signOf = (step: StepResult) =>
     failed.includes(step) ? (step.verdict === 'inconclusive' ? '?' : '✗') : step.status === 'PASSED' ? '✓' : '-';
   const hasRun = steps.some(({ kind, status }) => kind !== 'Hook' && status !== 'SKIPPED');

@@ -1,5 +1,4 @@
 // The verdicts of the statements in one run.
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { isExplained } from '../decide.ts';
 import { unexplainedFailureKeys } from '../findings.ts';
@@ -8,6 +7,7 @@ import type { RunReport, ScenarioResult, StepResult } from '../types.ts';
 import { verdictReasonText } from '../verdict.ts';
 import { contradictionsOf, type JudgedStatement, judgeSections, type ScenarioOutcome } from './judge.ts';
 import { isGuideSection, type StatementSection, statementSections } from './sections.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 export function statementsOfRun(report: RunReport): StatementSection<JudgedStatement>[] {
   return judgeSections(

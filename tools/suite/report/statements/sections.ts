@@ -5,8 +5,8 @@ import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { type Requirement, readRequirements } from '../scenarios/requirements.ts';
 import { statementChecksSchema, guideTableSchema } from '../tables.ts';
-import { checkClasses } from '../../../lab/judge/checks.ts';
 import { idsOfStep, type StepText } from './step-ids.ts';
+import { checkDescriptions } from '../text/check-descriptions.ts';
 
 /** The tag that selects the scenarios which together test every statement of the deployment guide. */
 export const guideTag = '@guide';
@@ -35,7 +35,7 @@ export const isGuideSection = ({ original }: StatementSection<unknown>): boolean
 export const stepPerformsCheck = (step: StepText, check: StatementCheck): boolean =>
   idsOfStep(step).some((id) => check.includes(id));
 
-const isInvariant = (name: string) => name in checkClasses;
+const isInvariant = (name: string) => name in checkDescriptions;
 
 /**
  * For each of these checks of the judge, the ids of the steps that assert it. A statement that names the check also

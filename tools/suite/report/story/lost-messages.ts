@@ -12,6 +12,7 @@ import { historyFileName, readHistory } from '../../../lab/run/history-file.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
 import { allowedLossId } from '../loss.ts';
 import type { ScenarioResult } from '../types.ts';
+import { auditChecks } from '../../../lab/assertions/checks/audit-checks.ts';
 
 /** The keys of the lost messages. The value is `allowed` if the settings allow the loss. */
 export type LostMessages = ReadonlyMap<string, 'lost' | 'allowed'>;
@@ -52,7 +53,7 @@ export function lostMessagesOf(result: ScenarioResult, { folder, violations }: S
   }
   if (messages.lost + messages.allowed === 0) return new Map();
   if (!byAccount.has(messages)) {
-    const fates = [...judgeHistory(readHistory(folder)).fates];
+    const fates = [...judgeHistory(readHistory(folder), auditChecks).fates];
     const gone = fates.flatMap(([key, fate]) =>
       fate.class === 'lost' || fate.class === 'allowed' ? [[key, fate.class] as const] : [],
     );

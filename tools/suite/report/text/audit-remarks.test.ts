@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import type { ScenarioResult } from '../types.ts';
 import { runRemarks } from '../verdict.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 const passed = (...seen: (readonly [what: string, value: string])[]) =>
   ({ verdict: 'pass', observations: seen.map(([what, value]) => ({ what, value })) }) as unknown as ScenarioResult;

@@ -1,9 +1,9 @@
 import { isSkippedTriggerNote } from '../../../lab/audit/loss-triggers.ts';
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import { allCapabilities, capabilities } from '../../../lab/targets/capabilities.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { countWithNoun } from '../../../base/text/units.ts';
 import type { ScenarioResult } from '../types.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 type Audited = Pick<ScenarioResult, 'observations' | 'absentIssues' | 'knownIssues'>;
 

@@ -1,11 +1,11 @@
 import { countWithNoun } from '../../../base/text/units.ts';
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import { isExplained, numberedSteps, failedSteps } from '../decide.ts';
 import { failureDetailsOfStep } from '../failure-details.ts';
 import type { ScenarioResult } from '../types.ts';
 import { describeFailure } from './plain-failure.ts';
 import { truncateWithEllipsis } from './readable-json.ts';
 import { failedStep } from './reason.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 /**
  * Returns a sentence about the failed step, if a more serious finding of the final audit decided the verdict instead.

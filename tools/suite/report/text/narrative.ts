@@ -1,5 +1,4 @@
 // Describes what happened in a scenario, for runs with so few scenarios that each can be read.
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import { masterTerms } from '../../../lab/judge/history/master-terms.ts';
 import { type FaultName, faults } from '../../../lab/faults/faults.ts';
@@ -9,6 +8,7 @@ import type { ScenarioEvidence } from '../evidence.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { messageCountsText } from './message-account.ts';
 import type { TimedEvent } from '../../../lab/judge/history/events.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 const scenariosMost = 3;
 const eventsMost = 12;

@@ -13,7 +13,7 @@ import { shortDeadline, failureOf, timeoutFailure, lapseFailure } from '../../..
 import { until } from '../../../base/waiting/until.ts';
 import { describeSends } from '../../../lab/traffic/descriptions.ts';
 import { describeFailure } from './plain-failure.ts';
-import { failureReasonOf } from './reason.ts';
+import { failureReasonOf, otherViolationTexts } from './reason.ts';
 import type { ScenarioResult, StepResult } from '../types.ts';
 import { verdictReasonText, runSummary, stepLines } from '../verdict.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
@@ -239,4 +239,14 @@ test('a run with only known issues does not report a count of passed scenarios',
   assert.equal(runSummary({ scenarios: [known] }), 'The scenario fails with a known issue.');
   assert.equal(runSummary({ scenarios: [known, known] }), '2 of 2 scenarios fail with known issues.');
   assert.equal(runSummary({ scenarios: [passed, known] }), '1 of 2 scenarios fails with a known issue.');
+});
+
+test('each violated check that the reason does not name gets a sentence with its first row', () => {
+  const violations = [
+    ...violationsFromRows('contents', [{ key: 'a' }, { key: 'b' }], 'messages are changed'),
+    ...violationsFromRows('routes', [{ told: 4 }, { told: 3 }], 'routes are wrong'),
+    ...violationsFromRows('routes', [{ told: 2 }, { told: 1 }], 'routes are stale'),
+  ];
+  const scenario = failing('it holds', { kind: 'violation', message: '', violations }, violations);
+  assert.deepEqual(otherViolationTexts(scenario), ['Violated routes: 2 routes are wrong (first: told 4).']);
 });

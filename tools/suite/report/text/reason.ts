@@ -1,5 +1,5 @@
 import { failedSteps, isPrecondition } from '../decide.ts';
-import { type CheckName, isSafetyViolation, violationsInFailure } from '../../../lab/judge/checks.ts';
+import { isSafetyViolation, violationsInFailure } from '../../../lab/judge/checks.ts';
 import { checkDescriptions } from './check-descriptions.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
 import { failureDetailsOfResult, failureDetailsOfStep } from '../failure-details.ts';
@@ -51,15 +51,20 @@ export function decisiveViolation(scenario: ScenarioResult): ScenarioResult['bro
   return failedSteps(steps).length > 1 && failureDetails !== undefined ? undefined : broken[0];
 }
 
+/** A sentence for each violated check that the reason does not name, with its first row. */
+export function otherViolationTexts(scenario: ScenarioResult): string[] {
+  const decisive = scenario.deviation === null ? decisiveViolation(scenario) : undefined;
+  return [...Map.groupBy(scenario.broken, ({ check }) => check)]
+    .filter(([check]) => scenario.verdict !== 'pass' && check !== decisive?.check)
+    .map(([check, [first]]) => withFullStop(`Violated ${check}: ${whatBroke(first!)}${exampleOf(first!)}`));
+}
+
 function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][number]): FailureReason {
   const { verdict, broken } = scenario;
   const seen = whatBroke(first);
   const data = broken.map(({ text }) => text).join('\n');
   if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: withFullStop(capitalized(seen)), data };
-  const [expected, symptom] = checkDescriptions[first.check as CheckName] ?? [
-    `the check “${first.check}” passes`,
-    seen,
-  ];
+  const [expected, symptom] = checkDescriptions[first.check] ?? [`the check “${first.check}” passes`, seen];
   const when = whenOf(scenario);
   const text = `${withFullStop(capitalized(seen + exampleOf(first)))} Expected that ${expected}${when}.`;
   return { symptom: symptom + when, expected, seen, text, data };

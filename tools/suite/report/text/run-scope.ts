@@ -2,7 +2,6 @@
 // long form.
 import { countWithNoun } from '../../../base/text/units.ts';
 import { isAvoidedLossNote, isSkippedTriggerNote } from '../../../lab/audit/loss-triggers.ts';
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { countUnfinished } from '../run-verdict.ts';
 import { faultsLeftOutOfGate, optionWithoutEndings } from '../verdict.ts';
@@ -10,6 +9,7 @@ import { absentIssueRemarks } from './audit-remarks.ts';
 import { leftUncheckedText } from './left-unchecked.ts';
 import { messageTotalsSentences } from './message-account.ts';
 import { scenariosNeedingRealProcesses } from './real-only.ts';
+import { auditNotes } from '../../../lab/run/notes.ts';
 
 export function shortRunRemarks({ scenarios }: RunReport): string[] {
   return [...messageTotalsSentences(scenarios), ...absentIssueRemarks(scenarios)];

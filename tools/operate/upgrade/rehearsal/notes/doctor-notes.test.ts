@@ -8,12 +8,12 @@ import { readProfile } from '../../../../lab/settings/profile.ts';
 import { parseOneTarget } from '../../../../lab/targets/targets.ts';
 import type { Target } from '../../../../lab/targets/target.ts';
 import { readPlan } from '../../../../lab/upgrade/plan-file.ts';
-import { isConfiguredMaster } from '../../../../lab/upgrade/site.ts';
 import { expandPlanToScript } from '../../../../lab/upgrade/script/script.ts';
 import { assertCommitLogPathKept } from '../../plan/commit-log-path.ts';
 import { sampleControllers, sampleServers } from '../../testing/samples.fixture.ts';
 import { type DoctorNote, doctorNotes } from './doctor-notes.ts';
 import { prepareUserSite } from '../../site/user-site.ts';
+import { isConfiguredMaster } from '../../../../lab/cluster/cluster-server.ts';
 
 interface Asked {
   readonly plan: string;

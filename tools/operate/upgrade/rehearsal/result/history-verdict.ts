@@ -4,6 +4,7 @@ import type { CheckName } from '../../../../lab/judge/checks.ts';
 import { type History, judgeHistory } from '../../../../lab/judge/judge.ts';
 import type { Violation } from '../../../../lab/judge/history/ledger.ts';
 import { historyFileName, readHistory } from '../../../../lab/run/history-file.ts';
+import { auditChecks } from '../../../../lab/assertions/checks/audit-checks.ts';
 
 /** The result of judging all the histories that a rehearsal and its trial failovers have recorded. */
 export interface RehearsalEvidence {
@@ -29,7 +30,7 @@ export function rehearsalHistories(evidenceFolder: string): History[] {
  * @param histories the first must be that of the upgraded cluster
  */
 export function judgeRehearsal(histories: readonly History[]): RehearsalEvidence {
-  const verdicts = histories.map(judgeHistory);
+  const verdicts = histories.map((history) => judgeHistory(history, auditChecks));
   const violations = verdicts.flatMap(({ findings }) => findings.map(({ violation }) => violation));
   const ofSteps = new Set(verdicts[0]?.findings.map(({ violation }) => violation.text));
   return {

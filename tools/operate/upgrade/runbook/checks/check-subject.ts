@@ -2,7 +2,7 @@ import { isSettingTrue } from '../../../../base/input/settings-file.ts';
 import { t } from '../../../../base/text/language.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script-step.ts';
-import { type SiteMember, isConfiguredMaster, operationsOf } from '../../../../lab/upgrade/site.ts';
+import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
 import type { MemberState } from '../../../../lab/upgrade/state/member-state.ts';
 import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
 import { announcedHost } from '../../../../model/deployment/host.ts';
@@ -10,6 +10,7 @@ import type { UpgradeInput } from '../../plan/fit.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { isUpgraded } from '../../plan/steps-on.ts';
 import { platformOfMember } from '../../platforms/platform.ts';
+import { isConfiguredMaster } from '../../../../lab/cluster/cluster-server.ts';
 
 /** Maximum number of groups that a cluster-wide step queries, so that the runbook does not grow quadratically. */
 const groupsMax = 4;

@@ -3,12 +3,12 @@
 import { t } from '../../../../base/text/language.ts';
 import { changesProcess } from '../../../../lab/upgrade/effects.ts';
 import type { InitialMasters } from '../../../../lab/upgrade/script/script-step.ts';
-import { roleModeOf } from '../../../../lab/upgrade/site.ts';
 import { hasSavedOffset, stillAlignedRow } from './alignment-checks.ts';
 import type { CheckSubject } from './check-subject.ts';
 import { addressOf, listedAddressesAwkRules } from './check-subject.ts';
 import { type OperatorCheck, toOperatorCheck, checksForConditions } from './checks.ts';
 import { awkString, sleepCommand } from './output-test.ts';
+import { roleModeOf } from '../../../../lab/cluster/cluster-server.ts';
 
 /**
  * Returns the extra checks before a step that stops brokers: that the broker is not the master, and that the commit

@@ -1,13 +1,14 @@
 import { t } from '../../../../base/text/language.ts';
 import { command, type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { confLinesAfterPlan, type PlannedFiles } from '../../plan/new-files.ts';
-import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import { operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { UpgradeInput } from '../../plan/fit.ts';
 import { hasInternalName } from '../../platforms/containers.ts';
 import { isSettingTrue } from '../../../../base/input/settings-file.ts';
 import { isUpgraded, stepsOnMember, runsAtEnd } from '../../plan/steps-on.ts';
 import { switchlabCommandPrefix } from '../../../../base/text/own-command.ts';
 import type { TaskSection } from '../../platforms/platform.ts';
+import { isConfiguredMaster } from '../../../../lab/cluster/cluster-server.ts';
 
 type Files = PlannedFiles & Pick<UpgradeInput, 'to'>;
 

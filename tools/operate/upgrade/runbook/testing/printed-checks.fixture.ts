@@ -14,10 +14,11 @@ import {
 import { planNames, readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { upgradedRoles } from '../../../../lab/upgrade/script/plan-requirements.ts';
 import { type ScriptStep, expandPlanToScript } from '../../../../lab/upgrade/script/script.ts';
-import { operationsOf, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import { operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { PlanAction } from '../../../../lab/upgrade/action.ts';
 import { stepsOnMember } from '../../plan/steps-on.ts';
 import { subjectFinderFor, checksForConditions } from '../checks/checks.ts';
+import { roleModeOf } from '../../../../lab/cluster/cluster-server.ts';
 
 export const checkedReleases: readonly string[] = ['4.9.7', '5.3.3', '5.5.1'];
 

@@ -12,6 +12,7 @@ import { hazardChangesOf } from '../../../doctor/releases/hazard-changes.ts';
 import { harmsWithoutCoincidence } from '../../../doctor/releases/severity.ts';
 import { applicableIssuesOf } from '../../../doctor/releases/known-issues.ts';
 import { deploymentsForIssueComparison, type UserFiles } from '../planned-deployments.ts';
+import { symptomsIn } from '../../../../model/known-issues/symptom.ts';
 
 /** The confirmed known issues that can affect the cluster after the upgrade but not before it, the gravest first. */
 export function addedIssuesOf(files: UserFiles): readonly KnownIssue[] {
@@ -78,6 +79,6 @@ export function finalIssuesOf(files: UserFiles): KnownIssue[] {
 export function auditedIssuesOf({ from, to }: UserFiles): KnownIssue[] {
   const releases = [from, to].flatMap((target) => inheritedRelease(target) ?? []);
   return knownIssues().filter(
-    (issue) => issue.audit?.findings !== undefined && releases.some((release) => releaseMayHaveIssue(release, issue)),
+    (issue) => symptomsIn(issue, 'audit').length > 0 && releases.some((release) => releaseMayHaveIssue(release, issue)),
   );
 }

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { t } from '../../../../base/text/language.ts';
 import { isPathWithin, persistentLocationOf } from '../../../../model/deployment/place-on-machine.ts';
-import { isConfiguredMaster, operationsOf } from '../../../../lab/upgrade/site.ts';
+import { operationsOf } from '../../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import { isUpgraded, stepsOnMember } from '../../plan/steps-on.ts';
@@ -18,6 +18,7 @@ import { dataMounts, volumeLossDangers } from './lost-volumes.ts';
 import { movedControllerDangers } from './moved-controllers.ts';
 import { platformOfMember } from '../../platforms/platform.ts';
 import { storeFolderKey, splitPathList } from '../../../../model/deployment/data-paths.ts';
+import { isConfiguredMaster } from '../../../../lab/cluster/cluster-server.ts';
 
 export function dataLossDangers(files: PlannedFiles): string[] {
   return [

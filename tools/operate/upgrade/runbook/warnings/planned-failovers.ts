@@ -3,13 +3,14 @@
 // those that the upgrade adds, because the cluster already has it.
 import { t, translated } from '../../../../base/text/language.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
-import { roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import { type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
 import { failoverTrigger } from '../../../../model/known-issues/known-issue.ts';
 import { applicableIssuesOf } from '../../../doctor/releases/known-issues.ts';
 import type { AcceptableRisk } from '../../guarantees/acceptance.ts';
 import { deploymentsForIssueComparison, type UserFiles } from '../planned-deployments.ts';
+import { roleModeOf } from '../../../../lab/cluster/cluster-server.ts';
 
 /**
  * Returns warnings about the known issues that the plan's own failovers trigger. An issue that the upgrade fixes is not

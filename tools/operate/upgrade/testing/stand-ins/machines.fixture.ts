@@ -7,9 +7,11 @@ import { createTimeline } from '../../../../lab/run/timeline.ts';
 import type { Profile } from '../../../../lab/settings/profile.ts';
 import { referenceTarget } from '../../../../lab/targets/reference.ts';
 import { awaitCondition } from '../../../../lab/upgrade/conditions/await-condition.ts';
-import { isConfiguredMaster, roleModeOf, Site, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import { Site, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import { SimulatedAddresses } from './addresses.fixture.ts';
 import type { StandInFactory, StandIn } from './stand-in.fixture.ts';
+import { Cluster } from '../../../../lab/cluster/cluster.ts';
+import { isConfiguredMaster, roleModeOf } from '../../../../lab/cluster/cluster-server.ts';
 
 /** The user's machines, all simulated on this one. */
 export interface Machines extends AsyncDisposable {
@@ -35,18 +37,17 @@ export async function createMachines({ folder, setUp, profile, scratch }: Machin
   const timeline = createTimeline(path.join(scratch, 'timeline.ndjson'));
   const mqadmin = (version: string, words: readonly string[]) => runMqadmin(version, words, addresses);
   const standIn = await setUp({ folder, scratch, addresses, ports, profile, note: timeline.note, mqadmin });
-  for (const { member } of standIn.processes) resources.use(member.prepared.process);
+  const cluster = resources.use(Cluster.empty(timeline, profile, { account: null }));
   resources.defer(() => standIn[Symbol.asyncDispose]?.());
   const members = standIn.processes.map(({ member }) => member);
-  const site = resources.use(
-    new Site({
-      members,
-      from: referenceTarget('old'),
-      to: referenceTarget('new'),
-      clusterName: standIn.processes.find(({ program }) => program.role === 'broker')!.program.pairs.brokerClusterName!,
-      timeline,
-    }),
-  );
+  const site = new Site({
+    members,
+    from: referenceTarget('old'),
+    to: referenceTarget('new'),
+    clusterName: standIn.processes.find(({ program }) => program.role === 'broker')!.program.pairs.brokerClusterName!,
+    cluster,
+  });
+  cluster.observer.watch();
   const owned = resources.move();
   return { site, standIn, addresses, folder, [Symbol.asyncDispose]: () => owned.disposeAsync() };
 }

@@ -63,13 +63,13 @@ export class JavaWorkload extends Workload {
   override async send(kind: MessageKind, bodyBytes?: number): Promise<void> {
     const { simulation, brokerName } = this.#java;
     const { random } = this;
-    const { topic, queues } = messageKinds[kind];
+    const { topic, queues, judgedAs } = messageKinds[kind];
     const id = ++this.#lastId;
     const sentMs = Date.now();
     const queueId = random.int(queues);
-    const { count, hold, decision, awaitsCheck } = chooseRandomSend(kind, random, sentMs);
+    const { count, hold, decision, awaitsCheck, ...drawn } = chooseRandomSend(kind, random, sentMs);
     const keys = this.nextKeys(kind, count);
-    const messages = keys.map((key) => messageOf(key, bodyBytes, hold?.properties));
+    const messages = keys.map((key) => messageOf(key, bodyBytes ?? drawn.bodyBytes, hold?.properties));
     const timeoutMs = random.int(4) === 0 ? longSendTimeoutMs : senderIntervals.sendMsgTimeout;
     const isCompressed = bodyBytes === undefined && id % compressedEvery === 0;
     if (simulation.failure !== undefined) return;
@@ -107,7 +107,7 @@ export class JavaWorkload extends Workload {
         queueOffset: queueOffset === undefined ? null : queueOffset + i,
         offsetMsgId: offsetMsgId?.split(',')[i] ?? null,
       };
-      const send: SendAttempt = { ...shared, ...place, key, code: null, kind, dueMs: hold?.dueMs, decision };
+      const send: SendAttempt = { ...shared, ...place, key, code: null, kind: judgedAs, dueMs: hold?.dueMs, decision };
       this.ledger.attempted(send);
     }
   }

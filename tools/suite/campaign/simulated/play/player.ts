@@ -13,7 +13,6 @@ import { isAlive } from '../../../../lab/actions/faults/faults.ts';
 import { causeElection, holdAtFailpoint } from '../../../../lab/actions/faults/hold-points.ts';
 import { lastingFaultsStep } from '../../../../lab/actions/faults/recovery-check.ts';
 import { StoreDamageInjector, storeParts } from '../../../../lab/actions/faults/store-damage.ts';
-import { GroupTimelineCheck } from '../../../../lab/assertions/group/group-check.ts';
 import { electMaster } from '../../../../lab/assertions/roles/elect-master.ts';
 import type { PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
 import { holdFaultName } from '../../../../lab/faults/failpoint-faults.ts';
@@ -38,6 +37,7 @@ import {
   type serverPhrases,
 } from '../vocabulary.ts';
 import { actionWaitMs, type SimulatedGroupTrial } from './searched-group.ts';
+import { TimelineCheck } from '../../../../lab/assertions/group/timeline-check.ts';
 
 /** An upper bound on the size of a commit log record without its body. */
 const headerBytes = 500;
@@ -73,7 +73,7 @@ export class ActionExecutor {
     const isLasting = action.kind === 'command' && action.command === lastingFaultsStep;
     // Errors can be ignored here: if a server has exited unexpectedly, the next check reports it.
     const done = isLasting
-      ? this.#trial.with(GroupTimelineCheck).outlastFaults()
+      ? this.#trial.with(TimelineCheck).outlastFaults()
       : this.#group.withShortDeadlines(() => this.#carryOut(action));
     return (await done.catch(ignoreUnlessLabBug)) !== null;
   }

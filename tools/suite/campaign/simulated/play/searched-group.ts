@@ -18,7 +18,6 @@ import type { ServerCommand } from '../../../../lab/host/simulated/protocol.ts';
 import type { SimulatedHost } from '../../../../lab/host/simulated/simulated-host.ts';
 import type { MessageFate } from '../../../../lab/judge/account.ts';
 import { isSafetyViolationOrLoss } from '../../../../lab/judge/checks.ts';
-import { passedCheckLine } from '../../../../lab/judge/credit/simulated.ts';
 import type { ControllerRecordEvent } from '../../../../lab/judge/history/events.ts';
 import type { Violation } from '../../../../lab/judge/history/ledger.ts';
 import { type RecoveryReading, recoveryDeadlineMs } from '../../../../lab/judge/recovery.ts';
@@ -32,6 +31,7 @@ import { endsWithinMessage, LogTails, type ReplicaFiles } from './log-tails.ts';
 import { countReplicationShortfalls, type MissingCopies } from '../../../../lab/judge/broken-promises.ts';
 import { commitLogEndOffset, segmentFiles } from '../../../../lab/traffic/commit-log.ts';
 import { monitorCopies } from './copy-monitor.ts';
+import { passedCheckLine } from '../../../../lab/judge/credit/issue-evidence.ts';
 
 /** How long an action waits for its trigger, its server or its failpoint. This is longer than a failover takes. */
 export const actionWaitMs = 20_000;
@@ -139,7 +139,7 @@ export class SimulatedGroupTrial implements AsyncDisposable {
     const { trial, host } = this;
     await awaitGroupOnline(trial);
     // An empty slave with a fixed role copies only from the last file, so it must connect before the first is full.
-    if (trial.options.topology.brokers[0]!.roles === 'fixed') await delay(fixedSlaveMs);
+    if (trial.mode === 'fixed') await delay(fixedSlaveMs);
     host.proxies.setRule('clients', toClients);
     host.machine('clients').tell({ do: 'log-to', file: 'clients.log' });
     if (bytes !== undefined)

@@ -9,6 +9,7 @@ import { readHistory } from '../../../../lab/run/history-file.ts';
 import { CampaignJournal } from '../../../campaign/journal.ts';
 import { readReport } from '../../../report/outputs/write.ts';
 import { readJournal } from '../journal.ts';
+import { auditChecks } from '../../../../lab/assertions/checks/audit-checks.ts';
 
 const sample = path.join(projectRoot, 'tools/suite/fixture/27dba9fc');
 const storedJson = (file: string) => JSON.parse(readFileSync(path.join(sample, file), 'utf8').split('\n{')[0]!);
@@ -24,7 +25,7 @@ test('the report and the journal of 27dba9fc keep every fact, and agree on the c
 
 test('the history of 27dba9fc is judged as it was then', () => {
   const [{ checks, messages }] = storedJson('report.json').scenarios;
-  const { findings, checked, fates } = judgeHistory(readHistory(sample));
+  const { findings, checked, fates } = judgeHistory(readHistory(sample), auditChecks);
   assert.deepEqual(findings, []);
   assert.ok(new Set(checked).isSupersetOf(new Set(checks)));
   assert.equal([...fates.values()].filter((fate) => fate.class === 'found').length, messages.found);

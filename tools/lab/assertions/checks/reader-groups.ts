@@ -1,6 +1,7 @@
-import { subscriptionGroupDefaults } from '../assertions/metadata/copied-tables.ts';
-import { isSettingTrue } from '../../base/input/settings-file.ts';
-import { currentSettings, type WatchedGroup, type WatchedServer } from '../assertions/group/watched-group.ts';
+import { subscriptionGroupDefaults } from '../metadata/copied-tables.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
+import type { ClusterServer } from '../../cluster/cluster-server.ts';
+import type { Trial } from '../../trial/trial.ts';
 
 /** The consumer groups under which the audit's checks pull. */
 export const readerGroups = { longPoll: 'CG_waiting', slowReader: 'CG_large', changedFilter: 'CG_changed_filter' };
@@ -9,8 +10,8 @@ export const readerGroups = { longPoll: 'CG_waiting', slowReader: 'CG_large', ch
  * Creates the consumer groups in `readerGroups` on a master that has `autoCreateSubscriptionGroup` turned off, as is
  * usual in production.
  */
-export async function ensureReaderGroupsExist({ observer }: WatchedGroup, master: WatchedServer): Promise<void> {
-  if (isSettingTrue(currentSettings(master).autoCreateSubscriptionGroup ?? true)) return;
+export async function ensureReaderGroupsExist({ observer }: Trial, master: ClusterServer): Promise<void> {
+  if (isSettingTrue(master.currentSettings.autoCreateSubscriptionGroup ?? true)) return;
   const { operator } = observer;
   const existing = await operator.subscriptionGroups(master.address);
   for (const groupName of Object.values(readerGroups))

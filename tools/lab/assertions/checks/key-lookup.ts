@@ -2,28 +2,36 @@ import type { Operator } from '../../../../reference-impl/client/operator.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { messageLedgerKey } from '../../judge/history/contents.ts';
-import { type Delivery, type Violation, violationsFromRows } from '../../judge/history/ledger.ts';
+import { type Delivery } from '../../judge/history/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { isSettingTrue } from '../../../base/input/settings-file.ts';
-import { watchedGroup } from '../group/group-check.ts';
-import { currentSettings, listedMasterOf, type WatchedGroup } from '../group/watched-group.ts';
 import { awaitListedAsMaster } from '../roles/masters.ts';
 import { verifiableContents } from '../../traffic/lab-messages.ts';
+import type { ClusterServer } from '../../cluster/cluster-server.ts';
+import { defineCheck, lacksTrafficTopic, runCheck } from './check.ts';
 
 /** Maximum number of messages that are looked up besides the first. */
 const pollsMax = 40;
 
-/**
- * Checks that the master finds delivered messages by key, as operators look them up. Tests the first message that still
- * exists, and a sample of the others up to the newest.
- */
-export async function checkLookupByKey(watched: WatchedGroup): Promise<Violation[]> {
-  const { traffic, name: group } = watched;
-  const { operator } = watched.observer;
-  const master = await listedMasterOf(watched);
-  if (traffic === null || !isSettingTrue(currentSettings(master).messageIndexEnable ?? true)) return [];
+export const keyLookup = defineCheck({
+  id: 'key-lookup',
+  reportedAs: { check: 'index', id: 'key-lookup' },
+  class: 'liveness',
+  expects: 'messages are found by key',
+  symptom: 'key lookups do not return their message',
+  observe: lookUpKeys,
+  violations: (lookups) => lookups.filter(({ isFound }) => !isFound),
+});
+
+/** Looks up the first message that still exists, and a sample of the others up to the newest. */
+async function lookUpKeys(trial: Trial, master: ClusterServer) {
+  const lacks = await lacksTrafficTopic(trial, master);
+  if (lacks !== null) return lacks;
+  if (!isSettingTrue(master.currentSettings.messageIndexEnable ?? true))
+    return { skipped: 'the master keeps no index' };
+  const { traffic, group, operator } = trial;
   const { address } = master;
   const queues = await operator.topicStats(address, traffic.topic);
   // Skip older messages that have been deleted.
@@ -46,7 +54,7 @@ export async function checkLookupByKey(watched: WatchedGroup): Promise<Violation
     ),
     ...others.map((message) => ({ key: message.key, message, endTimestamp: Number.MAX_SAFE_INTEGER })),
   ];
-  const unfound: object[] = [];
+  const lookups = [];
   for (const { key, message, endTimestamp } of queries) {
     const range = { topic: traffic.topic, maxNum: 64, beginTimestamp: 0, endTimestamp };
     const found = await operator.queryMessage(address, { ...range, key }).catch((thrown: unknown) => {
@@ -54,20 +62,20 @@ export async function checkLookupByKey(watched: WatchedGroup): Promise<Violation
       // A release 4 broker with ACLs refuses queries from newer clients, because they sign a different string.
       return refusalCode(thrown) === ResponseCode.QUERY_NOT_FOUND ? [] : null;
     });
+    const isFound = found?.some((candidate) => messageLedgerKey(candidate) === message.key);
     // A full response for a shared key proves nothing. The index has times in whole seconds, so other messages of the
     // same burst can fill the response.
     const isCrowdedOut = key !== message.key && found?.length === range.maxNum;
-    const isMissed = !isCrowdedOut && found?.some((candidate) => messageLedgerKey(candidate) === message.key) === false;
-    // Report a miss only if the message still exists, because the broker may have deleted its file meanwhile.
-    if (isMissed && (await isStillAtOffset(operator, address, message)))
-      unfound.push({ key, message: message.key, address });
+    // Record a miss only if the message still exists, because the broker may have deleted its file meanwhile.
+    if (isFound || (isFound === false && !isCrowdedOut && (await isStillAtOffset(operator, address, message))))
+      lookups.push({ key, message: message.key, address, isFound });
   }
-  return violationsFromRows('index', unfound, 'key lookups do not return their message', { id: 'key-lookup' });
+  return lookups.length > 0 ? lookups : { skipped: 'the master has no delivered message, or refuses the query' };
 }
 
 export async function assertLookupByKey(trial: Trial, server: PlannedServer): Promise<void> {
   await awaitListedAsMaster(trial, server);
-  assertNoViolations(await checkLookupByKey(watchedGroup(trial)), trial.options.evidenceFolder);
+  assertNoViolations(await runCheck(trial, keyLookup), trial.options.evidenceFolder);
 }
 
 /** An evenly spaced sample that includes the newest delivery. */

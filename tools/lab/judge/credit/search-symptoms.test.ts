@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
-import { type CheckName, checkClasses } from '../checks.ts';
 import type { Violation } from '../history/ledger.ts';
-import { attributeSimulatedViolations, passedCheckLine } from './simulated.ts';
-import type { SimulatedSign } from '../../../model/known-issues/signature.ts';
+import { type ProcessEvidence, passedCheckLine } from './issue-evidence.ts';
+import { attributeViolations } from './credit.ts';
+import { invariants } from '../invariant-table.ts';
+import { symptomSchema, symptomsIn } from '../../../model/known-issues/symptom.ts';
 
 const server = (name: string, log: string) => ({
   name,
@@ -21,41 +22,48 @@ const loss: Violation = {
   fields: { process: 'b' },
 };
 
+function isExplained(symptom: object, processes: readonly ProcessEvidence[]): boolean {
+  const shows = [
+    symptomSchema.parse({ in: 'search', failure: [{ check: [loss.check] }], loses: { atMost: 2 }, ...symptom }),
+  ];
+  const issue = { id: 'one', affected: '*', fixed: null, shows };
+  return attributeViolations([loss], { in: 'search' }, [issue], processes)[0]!.isComplete;
+}
+
 test('a sign explains a violation only if all its conditions hold, for every lost message', () => {
   const processes = [server('a', `dropped k-1\n${passedCheckLine}\nlater`), server('b', 'other')];
-  const explains = (overrides: Partial<SimulatedSign>) => {
-    const sign = { failure: [{ check: [loss.check] }], log: ['dropped'], loses: { atMost: 2 }, ...overrides };
-    return attributeSimulatedViolations([loss], [{ id: 'one', signs: [sign] }], processes).unexplained.length === 0;
-  };
-  for (const overrides of [{}, { checksBack: 2 }, { settings: { flushDiskType: 'SYNC_FLUSH' } }])
+  const explains = (overrides: object) => isExplained({ logs: ['dropped'], ...overrides }, processes);
+  for (const overrides of [{}, { checksBack: 2 }, { serverSettings: { flushDiskType: 'SYNC_FLUSH' } }])
     assert.ok(explains(overrides));
-  const unmet: Partial<SimulatedSign>[] = [
+  const unmet = [
     { failure: [{ check: ['replica-log'] }] },
-    { log: ['dropped', 'other'] },
+    { logs: ['dropped', 'other'] },
+    { in: 'scenario' },
     { loses: { traits: ['in-log'] } },
     { ofDamaged: true },
     { checksBack: 1 },
-    { settings: { flushDiskType: null } },
+    { serverSettings: { flushDiskType: null } },
     { loses: { namedBy: 'dropped.*' } },
   ];
   assert.deepEqual(unmet.filter(explains), []);
 });
 
 test('each simulated issue is known or unconfirmed, names real checks, and needs a log line', () => {
-  for (const { id, unconfirmed, signs } of simulatedIssues()) {
+  for (const simulated of simulatedIssues()) {
+    const { id, unconfirmed } = simulated;
     assert.equal(
       knownIssues().some((issue) => issue.id === id),
       unconfirmed === undefined,
       id,
     );
-    for (const { failure, log } of signs) {
+    for (const { failure, logs } of symptomsIn(simulated, 'search')) {
       for (const { check } of failure)
         assert.ok(
-          check?.every((name) => checkClasses[name as CheckName]),
+          check?.every((name) => name in invariants),
           id,
         );
       assert.ok(
-        log.every((pattern) => !new RegExp(pattern).test('')),
+        logs?.every((pattern) => !new RegExp(pattern).test('')),
         id,
       );
     }
@@ -66,9 +74,5 @@ test('a log that is too long for a sign leaves the violation unexplained', () =>
   const pattern = '^(?:(?!over)[^])*dropped';
   const log = 'x'.repeat(40e6);
   assert.throws(() => new RegExp(pattern).test(log), RangeError);
-  const sign = { failure: [{ check: [loss.check] }], log: [pattern], loses: { atMost: 2 } };
-  assert.deepEqual(
-    attributeSimulatedViolations([loss], [{ id: 'one', signs: [sign] }], [server('a', log)]).unexplained,
-    [loss],
-  );
+  assert.equal(isExplained({ logs: [pattern] }, [server('a', log)]), false);
 });

@@ -1,37 +1,34 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isSafetyViolationOrLoss, isWrongValue } from '../judge/checks.ts';
-import type { Violation } from '../judge/history/ledger.ts';
-import type { Targets } from '../targets/targets.ts';
-import type { Target } from '../targets/target.ts';
-import type { RecordObservation } from '../trial/trial.ts';
-import { until } from '../../base/waiting/until.ts';
-import { assertNoViolations } from '../run/violations.ts';
-import type { ClusterOptions } from '../cluster/cluster-setup.ts';
-import { type ClusterSite, type SiteShape, startClusterSite } from './scenarios/cluster-site.ts';
-import { readPlan, withoutWorkarounds } from './plan-file.ts';
-import type { UpgradePlan } from './plan.ts';
-import { PlanRunner } from './run/plan-runner.ts';
-import type { PlanEvent, PlanResult } from './run/plan-result.ts';
-import { checkCondition } from './conditions/conditions.ts';
-import type { Condition } from './conditions/condition.ts';
-import { awaitCondition } from './conditions/await-condition.ts';
-import { createLoadTopic, topic } from './load/load-topic.ts';
-import { waitUntilConditionHolds } from './conditions/until-holds.ts';
-import { SiteAudit } from './site-audit.ts';
-import { UpgradeLoad } from './load/upgrade-load.ts';
-import type { ScriptStep } from './script/script-step.ts';
-import { isRunning, type Site } from './site.ts';
-import { type InSyncLogs, findMessagesLackedAfterRejoin } from '../judge/invariants/second-loss.ts';
-import { commitLogFolders } from './stores/stores.ts';
-import { ConditionFailure, ignoreUnlessLabBug, Inconclusive, ScenarioError } from '../../base/errors.ts';
-import type { Settings } from '../../base/input/settings-file.ts';
-import { keysInCommitLog } from '../traffic/commit-log.ts';
-import { prepareTargets } from '../cluster/prepare-targets.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
-import type { MessageCheck } from './load/message-check.ts';
-import { isInVersionRange } from './script/release-ranges.ts';
+import { isSafetyViolationOrLoss, isWrongValue } from '../../judge/checks.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
+import type { Targets } from '../../targets/targets.ts';
+import type { Target } from '../../targets/target.ts';
+import type { RecordObservation } from '../../trial/trial.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { assertNoViolations } from '../../run/violations.ts';
+import type { ClusterOptions } from '../../cluster/cluster-setup.ts';
+import { type SiteShape, prepareClusterSite } from './cluster-site.ts';
+import { readPlan, withoutWorkarounds } from '../plan-file.ts';
+import type { UpgradePlan } from '../plan.ts';
+import type { PlanRunner } from '../run/plan-runner.ts';
+import type { PlanEvent, PlanResult } from '../run/plan-result.ts';
+import { awaitCondition } from '../conditions/await-condition.ts';
+import { topic } from '../load/load-topic.ts';
+import type { UpgradeLoad } from '../load/upgrade-load.ts';
+import type { ScriptStep } from '../script/script-step.ts';
+import { isRunning, type Site } from '../site.ts';
+import { type InSyncLogs, findMessagesLackedAfterRejoin } from '../../judge/invariants/second-loss.ts';
+import { ConditionFailure, ignoreUnlessLabBug, Inconclusive, ScenarioError } from '../../../base/errors.ts';
+import type { Settings } from '../../../base/input/settings-file.ts';
+import { keysInCommitLog } from '../../traffic/commit-log.ts';
+import { prepareTargets } from '../../cluster/prepare-targets.ts';
+import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
+import type { MessageCheck } from '../load/message-check.ts';
+import { isInVersionRange } from '../script/release-ranges.ts';
+import { UpgradeRun } from '../upgrade-run.ts';
+import { commitLogFolders } from '../../cluster/cluster-server.ts';
 
-export interface UpgradeTrialOptions extends Omit<ClusterOptions, 'targets' | 'heldBack' | 'mayEnter'> {
+export interface PlanStepsOptions extends Omit<ClusterOptions, 'targets' | 'heldBack' | 'mayEnter'> {
   readonly targets: Targets;
   readonly plan: string;
   readonly shape: SiteShape;
@@ -44,82 +41,48 @@ export interface UpgradeTrialOptions extends Omit<ClusterOptions, 'targets' | 'h
   readonly keepsWorkarounds?: boolean;
 }
 
-/** The number of messages that each group must acknowledge and deliver before the first step. */
-const seedMessages = 50;
 const proofMessages = 20;
 
-/** Runs one plan on a lab site under traffic, and provides the actions and assertions of upgrade scenarios. */
-export class UpgradeTrial implements AsyncDisposable {
+/** The actions and assertions of upgrade scenarios, with what they share. */
+export class PlanSteps implements AsyncDisposable {
   readonly plan: UpgradePlan;
   readonly site: Site;
   readonly load: UpgradeLoad;
   readonly runner: PlanRunner;
-  readonly #options: UpgradeTrialOptions;
-  readonly #clusterSite: ClusterSite;
-  readonly #audit: SiteAudit;
+  readonly #options: PlanStepsOptions;
+  readonly #run: UpgradeRun;
   #result: PlanResult | null = null;
   #messageCheck: (MessageCheck & InSyncLogs) | null = null;
   /** The acknowledged keys that some replica's log lacks just before the harmful step. */
   readonly #atRisk = new Set<string>();
   /** The time just before the harmful step, in ms since the epoch. */
   #harmMs = Infinity;
-  #isHarmful = false;
+  readonly #isHarmful: boolean;
   /** The losses that the last check found, and the number of sends that it covered. */
   #checked: { readonly losses: readonly Violation[]; readonly sends: number } | null = null;
 
-  private constructor(
-    options: UpgradeTrialOptions,
-    plan: UpgradePlan,
-    clusterSite: ClusterSite,
-    load: UpgradeLoad,
-    runner: PlanRunner,
-    audit: SiteAudit,
-  ) {
-    this.plan = plan;
-    this.site = clusterSite.site;
-    this.load = load;
-    this.runner = runner;
+  private constructor(options: PlanStepsOptions, run: UpgradeRun, isHarmful: boolean) {
+    this.plan = run.plan;
+    this.site = run.site;
+    this.load = run.load;
+    this.runner = run.runner;
     this.#options = options;
-    this.#clusterSite = clusterSite;
-    this.#audit = audit;
+    this.#run = run;
+    this.#isHarmful = isHarmful;
   }
 
   /** Starts the site in the plan's starting state, with messages in every group and running traffic. */
-  static async start(options: UpgradeTrialOptions, showTheLoss: boolean): Promise<UpgradeTrial> {
+  static async start(options: PlanStepsOptions, showTheLoss: boolean): Promise<PlanSteps> {
     const plan = options.keepsWorkarounds ? readPlan(options.plan) : withoutWorkarounds(readPlan(options.plan));
-    const { targets, shape, profile, seed, evidenceFolder } = options;
+    const { targets, shape, observe } = options;
     const from =
       options.from ?? [targets.old, targets.new].find((target) => isInVersionRange(target, plan.from)) ?? targets.old;
     await prepareTargets([from]);
     await using resources = new AsyncDisposableStack();
-    const clusterSite = resources.use(await startClusterSite({ plan, shape, from, to: targets.new, cluster: options }));
-    const { site } = clusterSite;
-    const { deadlines } = profile;
-    const deadline = { deadlineMs: deadlines.online };
-    const groups = site.groups(false);
-    await awaitCondition('online', site, groups, profile);
-    for (const group of groups) await createLoadTopic(site, group, profile);
-    const load = resources.use(
-      await UpgradeLoad.start({ site, plan, topic, seed, evidenceFolder, rate: 40, deadline }),
-    );
-    await load.awaitFlow(groups, seedMessages);
-    const onEvent = noteIn(options.observe);
-    const audit = new SiteAudit(site, plan, load, deadlines, options.observe);
-    const runner = await PlanRunner.prepare({
-      site,
-      plan,
-      load,
-      deadlines,
-      onEvent,
-      surviving: audit.surviving,
-      showTheLoss,
-      provokes: options.provokes,
-    });
-    const trial = new UpgradeTrial(options, plan, clusterSite, load, runner, audit);
-    trial.#isHarmful = showTheLoss;
-    await audit.begin();
+    const { site } = resources.use(await prepareClusterSite({ plan, shape, from, to: targets.new, cluster: options }));
+    const run = await UpgradeRun.start({ ...options, site, plan, rate: 40, showTheLoss, onEvent: noteIn(observe) });
     resources.move();
-    return trial;
+    return new PlanSteps(options, run, showTheLoss);
   }
 
   /**
@@ -134,8 +97,6 @@ export class UpgradeTrial implements AsyncDisposable {
   /** Like `run`, but reports the downtimes only once the plan has ended. */
   async advance(upTo = this.runner.script.length): Promise<void> {
     const losing = this.#isHarmful ? this.runner.stepsLeft.find(losesMessages) : undefined;
-    // A fixed-role slave copies topics only every 10 s. Without the topic, it would accept no messages as master.
-    if (losing !== undefined && this.#result === null) await this.#awaitOnAllReplicas('topics known');
     if (losing !== undefined && losing.number <= upTo) {
       this.#result = await this.runner.run(losing.number - 1);
       if (this.#result.outcome !== 'stopped') return;
@@ -144,7 +105,7 @@ export class UpgradeTrial implements AsyncDisposable {
     this.#result = await this.runner.run(upTo);
     if (this.#result.outcome === 'stopped') return;
     // Audit immediately, because later actions may hide what the upgrade broke.
-    if (this.#result.outcome === 'completed' && this.#harmMs === Infinity) await this.#audit.check();
+    if (this.#result.outcome === 'completed' && this.#harmMs === Infinity) await this.#run.audit();
     this.#observeDowntimes();
   }
 
@@ -198,8 +159,8 @@ export class UpgradeTrial implements AsyncDisposable {
   }
 
   async audit(): Promise<void> {
-    await this.#audit.check();
-    this.#assertNone(this.#audit.found);
+    await this.#run.audit();
+    this.#assertNone(this.#run.found);
   }
 
   /** Checks the acknowledged messages, unless a step already has. */
@@ -332,16 +293,8 @@ export class UpgradeTrial implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.load[Symbol.asyncDispose]();
-    await this.#clusterSite[Symbol.asyncDispose]();
-  }
-
-  async #awaitOnAllReplicas(condition: Condition): Promise<void> {
-    const { site, load } = this;
-    const groups = site.groups(false);
-    const context = { site, load, members: groups.flatMap((group) => site.replicas(group)), groups, memory: new Map() };
-    const { online } = this.#options.profile.deadlines;
-    await waitUntilConditionHolds(condition, () => checkCondition(condition, context), { deadlineMs: online });
+    await this.#run[Symbol.asyncDispose]();
+    await this.site.cluster[Symbol.asyncDispose]();
   }
 
   get #groupsNow(): string[] {
@@ -352,7 +305,7 @@ export class UpgradeTrial implements AsyncDisposable {
   async #assertFailover(group: string): Promise<void> {
     const { deadlines } = this.#options.profile;
     const master = await this.site.servingMaster(group);
-    const { cluster } = this.#clusterSite;
+    const { cluster } = this.site;
     await cluster.hit(cluster.server(master.name), 'killed');
     const killedMs = Date.now();
     const other = () => this.site.servingMaster(group);
@@ -371,7 +324,7 @@ export class UpgradeTrial implements AsyncDisposable {
   }
 
   assertNoUnexpectedExit(): void {
-    this.#clusterSite.cluster.assertNoUnexpectedExit();
+    this.site.cluster.assertNoUnexpectedExit();
   }
 }
 

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Operator } from '../../../reference-impl/client/operator.ts';
-import { changedTopicName } from './changes/changed-entries.ts';
-import { type SafetyProbeResult, createProbeResult } from '../judge/probes.ts';
+import type { Operator } from '../../../../reference-impl/client/operator.ts';
+import { changedTopicName } from './changed-topic.ts';
+import { defineCheck } from './check.ts';
 import { readerGroups } from './reader-groups.ts';
 
 /** No other check sends to this queue. */
@@ -25,18 +25,28 @@ const tries = 3;
 /** How many wakeups in a row must be on time. The broker's periodic recheck can answer a single pull by chance. */
 const promptWakeups = 2;
 
-/** Checks that the master wakes a long-polling consumer as soon as a new message is readable. */
-export async function checkLongPollWakeup(
-  operator: Operator,
-  group: string,
-  address: string,
-): Promise<SafetyProbeResult> {
+export const longPoll = defineCheck({
+  id: 'long-poll',
+  reportedAs: { check: 'held-pull' },
+  class: 'safety',
+  expects: 'a new message wakes a waiting consumer',
+  symptom: 'messages did not reach a long-polling consumer, although other consumers could read them',
+  observe: ({ operator, group }, { address }) => wakeConsumers(operator, group, address),
+  violations(wakeups) {
+    const late = wakeups.filter(({ isPrompt }) => !isPrompt);
+    return late.length < tries ? [] : late;
+  },
+});
+
+export async function wakeConsumers(operator: Operator, group: string, address: string) {
   const stats = await operator.topicStats(address, changedTopicName).catch(() => []);
   const queue = stats.find((stat) => stat.queue.queueId === queueId);
-  if (queue === undefined) return createProbeResult('long-poll', false);
-  const late: object[] = [];
-  let prompt = 0;
-  for (let queueOffset = queue.maxOffset; late.length < tries; queueOffset++) {
+  if (queue === undefined) return { skipped: "the master lacks the audit's topic" };
+  const wakeups: { queueOffset: number; isPrompt: boolean }[] = [];
+  const isDecided = () =>
+    wakeups.filter(({ isPrompt }) => !isPrompt).length === tries ||
+    wakeups.slice(-promptWakeups).filter(({ isPrompt }) => isPrompt).length === promptWakeups;
+  for (let queueOffset = queue.maxOffset; !isDecided(); queueOffset++) {
     const place = {
       consumerGroup: readerGroups.longPoll,
       topic: changedTopicName,
@@ -55,14 +65,12 @@ export async function checkLongPollWakeup(
       .send(address, 'PG_waking', target, { body: Buffer.from('wakes who waits') })
       .catch(() => null);
     // Some scenarios end with a group that refuses writes, or that waits for a hung slave.
-    if (sent?.outcome.kind !== 'SEND_OK') return createProbeResult('long-poll', false);
+    if (sent?.outcome.kind !== 'SEND_OK') return { skipped: 'the master does not accept messages' };
     const pause = () => Promise.race([waiting.catch(() => undefined), delay(readIntervalMs)]);
     for (let readable = 0; readable < readsUntilLate && !seen.isAnswered; await pause())
       if ((await read(0)).messages.length > 0) readable++;
-    prompt = seen.isAnswered ? prompt + 1 : 0;
-    if (prompt === promptWakeups) return createProbeResult('long-poll', true);
-    if (!seen.isAnswered) late.push({ address, queueId, queueOffset });
+    wakeups.push({ queueOffset, isPrompt: seen.isAnswered });
     await waiting.catch(() => undefined);
   }
-  return createProbeResult('long-poll', true, late);
+  return wakeups;
 }

@@ -6,9 +6,8 @@ import { startTestBroker } from '../../../../reference-impl/broker/test-broker.f
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import type { Delivery } from '../../judge/history/ledger.ts';
 import { drainBroker } from '../../traffic/drain.ts';
-import type { WatchedGroup } from '../group/watched-group.ts';
-import { checkLookupByKey } from './found-by-key.ts';
 import { verifiableContents } from '../../traffic/lab-messages.ts';
+import { keyLookup } from './key-lookup.ts';
 
 test('the key lookup check covers the newest message, and skips messages that were overwritten', async () => {
   await using broker = await startTestBroker('new');
@@ -22,11 +21,9 @@ test('the key lookup check covers the newest message, and skips messages that we
     await operator.send(address, 'PG', { topic, brokerName: group, queueId: 0 }, verifiableContents(`7-new-${i}`));
   const given = await drainBroker(operator, { topic, brokerName: group, address, consumer: 'c' });
   const unfound = async (deliveries: readonly Delivery[], client = operator) => {
-    const master = { name: 'broker-a-0', role: 'broker', address, settings: [{}] };
-    const observer = { operator: client, master: () => Promise.resolve(master) };
-    const traffic = { topic, ledger: { deliveries } };
-    const watched = { name: group, servers: [master], observer, traffic, deadlines: { switch: 1000 } };
-    return await checkLookupByKey(watched as unknown as WatchedGroup);
+    const trial = { group, operator: client, hasTraffic: true, traffic: { topic, ledger: { deliveries } } };
+    const observed = await keyLookup.observe(trial as never, { address, currentSettings: {} } as never);
+    return 'skipped' in observed ? [] : keyLookup.violations(observed);
   };
   assert.deepEqual(await unfound(given), []);
   const cut = given.map((row) => Object.assign({}, row, { key: `${row.key}9` }));
@@ -34,6 +31,5 @@ test('the key lookup check covers the newest message, and skips messages that we
   // Simulates a broker that has stopped indexing.
   const queryMessage: Operator['queryMessage'] = async (to, request) =>
     (await operator.queryMessage(to, request)).filter((message) => message.queueOffset < 4);
-  const [found] = await unfound(given, { ...operator, queryMessage });
-  assert.match(found!.text, /^1 key lookups do not return their message.*"7-new-4"/);
+  assert.partialDeepStrictEqual(await unfound(given, { ...operator, queryMessage }), [{ key: '7-new-4' }]);
 });

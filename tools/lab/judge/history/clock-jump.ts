@@ -1,6 +1,6 @@
-import type { Trial } from '../trial/trial.ts';
+import type { TimedEvent } from './events.ts';
 
 /** Whether the scenario has moved the clock of a server, which invalidates checks that depend on timestamps. */
-export function hadClockJump(history: Trial['cluster']['observer']['history']): boolean {
+export function hadClockJump(history: readonly TimedEvent[]): boolean {
   return history.some((event) => event.kind === 'fault' && event.fault === 'clock-jump');
 }
