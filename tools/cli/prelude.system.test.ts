@@ -133,7 +133,8 @@ test('Node is installed without install scripts', async (t) => {
 
 test('a failed installation reports its cause', async (t) => {
   const root = await project(t);
-  writeFileSync(path.join(root, 'package-lock.json'), '{"lockfileVersion": 3, "packages": {"": {}}}');
+  const packages = { '': {}, 'node_modules/missing': { version: '1.0.0' } };
+  writeFileSync(path.join(root, 'package-lock.json'), JSON.stringify({ lockfileVersion: 3, packages }));
   const { exitCode, stderr } = await start(root);
   assert.equal(exitCode, 3);
   assert.match(stderr, /npm ci exited with 1; see its output above/);

@@ -107,6 +107,15 @@ test('a state that is false after Then fails, instead of being brought about', a
   assert.deepEqual(verdicts, ['fail', 'fail', 'fail'], stderr);
 });
 
+test('a state that must stay true fails if it lapses', async () => {
+  const stays = 'the slave is in the SyncStateSet, and that stays true';
+  const { verdicts, stderr } = await run(layouts.pair, {
+    holds: `When a slave restarts\nThen ${stays} for 1500 ms`,
+    lapses: `Then the group is online\nWhen a slave has stalled replication connections\nThen ${stays} for 30000 ms`,
+  });
+  assert.deepEqual(verdicts, ['pass', 'fail'], stderr);
+});
+
 test('a step that does not fit the cluster is refused', async () => {
   const { exitCode, stderr } = await run(layouts['fixed roles'], {
     mode: 'Then a slave is in the SyncStateSet',

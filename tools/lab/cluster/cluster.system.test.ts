@@ -43,6 +43,7 @@ for (const release of ['new', 'old'] as const) {
     {
       await using running = cluster;
       running.assertNoUnexpectedExit();
+      assert.equal((await running.operator.clusterInfo()).brokerAddrTable.size, 0);
     }
     assert.equal(existsSync(`/proc/${pid}`), false);
     assert.match(readFileSync(path.join(evidence, 'namesrv-0.conf'), 'utf8'), /^listenPort=\d+$/m);

@@ -32,7 +32,6 @@ const logBytesPerMs = 8_000;
 export class Poller implements AsyncDisposable {
   readonly #observed: ObservedCluster;
   readonly #client: Omit<BaseClientOptions, 'namesrvAddrs'>;
-  readonly operator: Operator;
   readonly #operators = new Map<string, Operator>();
   readonly #requests = new Map<string, SharedRequest<unknown>>();
   /** The last recorded event of each server and group, as JSON. */
@@ -57,8 +56,11 @@ export class Poller implements AsyncDisposable {
     this.#observed = observed;
     const { addressBook = directAddressBook, account = null, tls } = observed;
     this.#client = { ...client, addressBook, tls, ...clientOptionsForAccount(account) };
-    const namesrvAddrs = observed.servers().flatMap(({ role, address }) => (role === 'namesrv' ? [address] : []));
-    this.operator = createOperator({ ...this.#client, namesrvAddrs });
+  }
+
+  /** Asks any of the NameServers that the cluster has now. It may have had none when the poller was created. */
+  get operator(): Operator {
+    return this.#operatorAt(...this.#observed.servers().filter(({ role }) => role === 'namesrv'));
   }
 
   watch(): void {
@@ -152,7 +154,7 @@ export class Poller implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stop.abort();
-    await Promise.all([this.operator, ...this.#operators.values()].map((operator) => operator.close()));
+    await Promise.all(Array.from(this.#operators.values(), (operator) => operator.close()));
     await this.#watching;
   }
 
@@ -225,9 +227,11 @@ export class Poller implements AsyncDisposable {
     return request.response();
   }
 
-  #operatorAt({ address }: ObservedServer): Operator {
-    const operator = this.#operators.get(address) ?? createOperator({ ...this.#client, namesrvAddrs: [address] });
-    this.#operators.set(address, operator);
+  #operatorAt(...namesrvs: readonly ObservedServer[]): Operator {
+    const namesrvAddrs = namesrvs.map(({ address }) => address);
+    const key = namesrvAddrs.join(';');
+    const operator = this.#operators.get(key) ?? createOperator({ ...this.#client, namesrvAddrs });
+    this.#operators.set(key, operator);
     return operator;
   }
 

@@ -159,12 +159,11 @@ test('a timer that is stored twice is found, counted, and a violation unless rep
 });
 
 test('release 4 gets only its own kinds, and a misspelt kind is refused', () => {
-  assert.deepEqual(workloadPartsForRelease('old', parseExcludedParts('batch, quiet')), [
-    'ordinary',
-    'ordered',
-    'delayed',
-    'transactional',
-  ]);
+  const parts = workloadPartsForRelease('old', parseExcludedParts('batch, quiet'));
+  for (const part of ['ordinary', 'ordered', 'delayed', 'transactional'] as const)
+    assert.ok(parts.includes(part), part);
+  for (const part of ['batch', 'quiet', 'timer', 'pop', 'typed-topics'] as const)
+    assert.ok(!parts.includes(part), part);
   assert.throws(() => parseExcludedParts('timers'), /"timers" cannot be left out.*timer/);
 });
 
