@@ -42,10 +42,10 @@ async function rehearsed(t: TestContext, ...steps: readonly object[]) {
 test('a rollback fails if it leaves the new release, or restores a file without a restart', async (t) => {
   const { wayBack, conclusion, all } = await rehearsed(
     t,
-    { stop: 'master' },
+    { stop: 'master', rollback: 'none' },
     { set: { maxMessageSize: 999_999 }, on: 'master', rollback: { restore: ['maxMessageSize'], hand: ['Undo it.'] } },
-    { upgrade: 'master' },
-    { start: 'master', after: ['serves', 'acknowledged'] },
+    { upgrade: 'master', rollback: 'none' },
+    { start: 'master', after: ['serves', 'acknowledged'], rollback: 'none' },
   );
   assert.match(String(wayBack?.failure), /reference:new.*maxMessageSize/, all);
   assert.equal(conclusion, 'do not');
