@@ -24,7 +24,7 @@ test('the steps that forbid a loss also cover direct messages', async () => {
   await using folder = await temporaryFolder();
   const feature = featureOf({
     strict: `${directLoss}\nAnd no acknowledged message is lost`,
-    lenient: `${directLoss}\nAnd the workload loses no message that the settings protect`,
+    lenient: `${directLoss}\nAnd no message is lost that the settings protect`,
   });
   const options = ['--json', '--no-endings', '--no-confirm'];
   const { stdout, stderr } = await conformanceIn(folder.path, { 'own.feature': feature }, 'own.feature', ...options);

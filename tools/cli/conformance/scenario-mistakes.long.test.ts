@@ -41,11 +41,6 @@ test("a wait that the scenario's own faults make hopeless is its mistake, and th
     'no controller': [pair, 'When the controller is killed', 'And the master is killed', failover],
     'no election due': [pair, 'When the master has a slow network', failover],
     'no NameServer': [pair, 'When the NameServer is killed', 'And the master is killed'],
-    'no slave is awaited': [
-      'Given a SYNC_MASTER with a slave, new brokers, with traffic',
-      'When a slave is paused',
-      'Then no send is acknowledged',
-    ],
     'another group': [
       'Given two groups under an embedded controller, with traffic',
       'When the master of the other group is killed',
@@ -61,7 +56,6 @@ test("a wait that the scenario's own faults make hopeless is its mistake, and th
     'no controller': /no election is possible: .* 0 of 1 controllers/,
     'no election due': /no election is due/,
     'no NameServer': /asks the NameServers, but the scenario has left 0 of 1/,
-    'no slave is awaited': /waits for no slave.*inSyncReplicas=2/,
     'another group': /checks only replicas of broker-a, but broker-b-0/,
     'a stopped subject': /needs broker-a-\d to run/,
     'the only copy': /would delete the only copy of the acknowledged messages, on broker-a-0/,

@@ -36,6 +36,7 @@ test('every step of the built-in features fits', () => {
 });
 
 const refusals: readonly (readonly [steps: readonly string[], message: RegExp])[] = [
+  [[fixed, 'a slave is paused', 'no send is acknowledged'], /waits for no slave.*inSyncReplicas=2/],
   [[fixed, 'the master is killed', failover], /but the scenario has one with fixed roles. Write "no other replica/],
   [[dledger, 'a slave is in the SyncStateSet'], /needs a group in controller mode, .* Write "the slave has caught up"/],
   [[dledger, 'the master writes 16 KiB'], /needs a group in controller mode/],
