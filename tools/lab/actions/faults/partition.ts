@@ -3,7 +3,7 @@ import { assertEpochsStayUnique } from '../../assertions/roles/masters.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Link } from '../../network/link.ts';
 import type { ProxyDirection } from '../../network/proxy.ts';
-import { ScenarioError } from '../../../base/errors.ts';
+import { Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { siteArea } from '../../trial/areas.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { resolveServers } from '../../trial/who.ts';
@@ -110,7 +110,7 @@ export class Partition {
 
   #add(from: PlannedServer, to: PlannedServer, stream: ProxyDirection): void {
     const { plan } = this.#trial.cluster;
-    if (!plan.links.some((link) => link.from === from && link.to === to)) return;
+    if (!plan.links.some((link) => link.from.name === from.name && link.to.name === to.name)) return;
     const link = this.#trial.cluster.link(from.name, to.name);
     const path = `${from.name} ${to.name}`;
     const cut = this.#cut.get(path) ?? { link, streams: new Set(), made: 0 };
@@ -119,6 +119,7 @@ export class Partition {
   }
 
   async #inject(): Promise<void> {
+    if (this.#cut.size === 0) throw new Inconclusive('Nothing was cut: the lab has no link between these servers.');
     await Promise.all([...this.#cut.values()].map(applyCut));
     const paths = [...this.#cut].map(([path, { streams }]) => `${path} ${[...streams].join(' and ')}`);
     this.#trial.observe('cut', paths.length, `${paths.length} links cut: ${paths.join(', ')}`);

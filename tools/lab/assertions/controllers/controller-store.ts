@@ -15,7 +15,9 @@ export async function assertHasFilesInStorePath(trial: Trial, controller: Planne
 
 /** Asserts that nothing responds at the address that this NameServer's file lists for its controller. */
 export async function assertRunsNoController(trial: Trial, namesrv: PlannedServer): Promise<void> {
-  const listed = trial.controllers.filter(({ process }) => process === namesrv.process);
+  const listed = trial.cluster.plan.servers.filter(
+    ({ role, process }) => role === 'controller' && process === namesrv.process,
+  );
   if (listed.length === 0)
     throw new Inconclusive(`Nothing was checked: the file of ${namesrv.name} lists no controller.`);
   const ask = async ({ ports }: PlannedServer) => {
