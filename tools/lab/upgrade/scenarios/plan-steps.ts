@@ -304,6 +304,8 @@ export class PlanSteps implements AsyncDisposable {
 
   async #assertFailover(group: string): Promise<void> {
     const { deadlines } = this.#options.profile;
+    // After an election just before this step, the master would have no successor yet.
+    await awaitCondition('in the SyncStateSet', this.site, [group], this.#options.profile);
     const master = await this.site.servingMaster(group);
     const { cluster } = this.site;
     await cluster.hit(cluster.server(master.name), 'killed');
