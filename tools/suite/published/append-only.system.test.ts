@@ -7,7 +7,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { recordFilePatterns } from '../../model/known-issues/record-lines.ts';
 
 /** Increase this in the commit that converts the records to a new format. */
-const recordFormat = 2;
+const recordFormat = 3;
 
 const git = (...args: string[]) => execaSync('git', args, { cwd: projectRoot, lines: true }).stdout;
 const skip = !existsSync(path.join(projectRoot, '.git')) && 'needs a git checkout';
