@@ -91,7 +91,7 @@ const resultLine = z.strictObject({
    * scenario it occurred.
    */
   findings: z.array(z.string()).optional(),
-  /** The failures that known issues explain, in the same form. Absent in results of judges before version 6. */
+  /** The failures that known issues explain, in the same form. */
   credited: z.array(z.string()).optional(),
   /** Why the scenario failed, or has no result. */
   reason: z.string().optional(),
