@@ -5,12 +5,12 @@ import assert from 'node:assert/strict';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { Judge } from './judge.ts';
 import { createProbeResult } from './probes.ts';
-import { invariants } from './invariant-table.ts';
+import { isSafetyViolation } from './checks.ts';
 
 test('only the judge builds violations of safety checks', () => {
-  const exclude = ['tools/lab/judge/**', 'tools/lab/assertions/checks/**', '**/*.{test,fixture}.ts', '**/fixture/**'];
+  const exclude = ['tools/lab/judge/**', '**/migration/**', '**/*.{test,fixture}.ts', '**/fixture/**'];
   const builds =
-    /(?:\b(?:violation|violationsFromRows|countedViolation|occurrenceViolations)\(\s*|\bcheck: )'([\w-]+)'/g;
+    /(?:\b(?:violation|violationsFromRows|countedViolation|occurrenceViolations)\(\s*|(?<!reportedAs: \{ )\bcheck: )'([\w-]+)'/g;
   const named = globSync('{tools,steps}/**/*.ts', { cwd: projectRoot, exclude }).flatMap((file) =>
     Array.from(readFileSync(path.join(projectRoot, file), 'utf8').matchAll(builds), ([, check]) => ({
       file,
@@ -18,10 +18,7 @@ test('only the judge builds violations of safety checks', () => {
     })),
   );
   assert.ok(named.length > 0);
-  assert.deepEqual(
-    named.filter(({ check }) => invariants[check as keyof typeof invariants]?.[0] === 'safety'),
-    [],
-  );
+  assert.deepEqual(named.filter(isSafetyViolation), []);
 });
 
 test('each invariant of messages is raised in one file', () => {

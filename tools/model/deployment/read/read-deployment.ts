@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { utf16ByteOrderMarkPattern } from '../../../base/input/byte-order-marks.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import { isWithinFolder } from '../../../base/paths/real-path.ts';
@@ -259,6 +260,12 @@ function readStandaloneConf(
     return [];
   }
   if (declared !== null) return [{ path: file, role: declared, pairs, release: input.savedRelease(file) }];
+  if (utf16ByteOrderMarkPattern.test(keys[0] ?? '')) {
+    const why = 'it is in UTF-16, so RocketMQ reads none of its keys: save it as UTF-8';
+    if (!inFolder) throw new SetupError(`${file}: ${why}.`);
+    leftOut.push({ path: file, line: 1, why });
+    return [];
+  }
   if (!inFolder)
     throw new SetupError(
       `${file}: cannot tell whether this configures a NameServer, a controller or a broker. Pass it with --namesrv, --controller or --broker.`,

@@ -3,7 +3,7 @@ import { convertSettingValue } from '../../../../reference-impl/config/convert.t
 import { findKeySpec } from '../../../../reference-impl/config/keys-at.ts';
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { utf16ByteOrderMarkPattern, utf8ByteOrderMark } from './byte-order-marks.ts';
+import { utf16ByteOrderMarkPattern, utf8ByteOrderMark } from '../../../base/input/byte-order-marks.ts';
 import { decodedForDisplay } from '../../../model/deployment/text/readable.ts';
 import { findStrayCharacter, replaceStrayCharacters } from './stray.ts';
 

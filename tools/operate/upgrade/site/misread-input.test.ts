@@ -53,3 +53,8 @@ test('a newline in a path never begins a line of a dry run', async () => {
   const twice = { 'a\n::error::b.conf': complete, 'c.conf': complete };
   await assert.rejects(dryRunOf(twice), { message: /a⏎::error::b\.conf.* are both at / });
 });
+
+test('a file in UTF-16 whose name shows no role is refused with that cause', async () => {
+  const utf16 = Buffer.from(`\ufeff${complete}`, 'utf16le');
+  await assert.rejects(dryRunOf({ 'a.conf': utf16 }), { message: /a\.conf.*UTF-16/ });
+});

@@ -4,7 +4,7 @@ import type { Rule, Diagnostic } from '../../rule.ts';
 import { checkStoreFirstRemedy, isStoreShapingKey } from '../../analysis/stored-keys.ts';
 import { keyCases } from './key-cases.ts';
 import { damageAt } from '../../text/damage.ts';
-import { utf16ByteOrderMarkPattern, utf8ByteOrderMark } from '../../text/byte-order-marks.ts';
+import { utf16ByteOrderMarkPattern, utf8ByteOrderMark } from '../../../../base/input/byte-order-marks.ts';
 import { checkKeys, unusedSettingDiagnostics } from './keys.ts';
 import { checkValues, valueCases } from './values.ts';
 
