@@ -14,7 +14,7 @@ test('only the judge builds violations of safety checks', () => {
   const named = globSync('{tools,steps}/**/*.ts', { cwd: projectRoot, exclude }).flatMap((file) =>
     Array.from(readFileSync(path.join(projectRoot, file), 'utf8').matchAll(builds), ([, check]) => ({
       file,
-      check,
+      check: check!,
     })),
   );
   assert.ok(named.length > 0);
