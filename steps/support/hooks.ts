@@ -7,13 +7,12 @@ import {
   setDefinitionFunctionWrapper,
   World,
 } from '@cucumber/cucumber';
-import { type Pickle, PickleStepType } from '@cucumber/messages';
+import { PickleStepType } from '@cucumber/messages';
 import type { SwitchlabWorld } from './world.ts';
 import { failureDetails, ProcessExit } from '../../tools/base/errors.ts';
 import { needsFailpoints } from '../../tools/lab/faults/failpoint-faults.ts';
 import { hasDiskFault } from '../../tools/lab/faults/faults.ts';
 import { fullDiskFailure, isFullDiskFailure } from '../../tools/lab/machine/full-disk.ts';
-import { asFarAsPossibleTag } from '../../tools/lab/settings/step-traits.ts';
 import { failureMediaType } from '../../tools/suite/report/types.ts';
 import { scenarioId, scenarioTags } from '../../tools/suite/report/scenarios/scenario-ids.ts';
 import { runStepWithTraits, type StepFunction } from './declared-step.ts';
@@ -23,8 +22,6 @@ import { isSafetyFailure } from '../../tools/lab/judge/checks.ts';
 
 // Every wait has its own deadline from the profile. This timeout only catches a step whose deadline fails to fire.
 setDefaultTimeout(60 * 60 * 1000);
-
-const isGenerated = ({ tags }: Pickle) => tags.some(({ name }) => name === asFarAsPossibleTag);
 
 Before(async function (this: SwitchlabWorld, { pickle, gherkinDocument }) {
   this.scenarioId = scenarioId(gherkinDocument, pickle);
@@ -36,7 +33,7 @@ Before(async function (this: SwitchlabWorld, { pickle, gherkinDocument }) {
 });
 
 BeforeStep(async function (this: SwitchlabWorld, { pickle, pickleStep }) {
-  this.beginStep(pickleStep.text, pickleStep.type === PickleStepType.ACTION && isGenerated(pickle));
+  this.beginStep(pickleStep.text, pickleStep.type === PickleStepType.ACTION);
   const position = pickle.steps.findIndex(({ id }) => id === pickleStep.id);
   // Find the keyword that applies to this step. A step that begins with `*` has no type, and continues the last step
   // that has one.
@@ -85,6 +82,6 @@ After(async function (this: SwitchlabWorld) {
   await this.auditSafety();
 });
 
-After(async function (this: SwitchlabWorld, { result, pickle }) {
-  await this.audit(isGenerated(pickle), result?.status === Status.PASSED);
+After(async function (this: SwitchlabWorld, { result }) {
+  await this.audit(result?.status === Status.PASSED);
 });

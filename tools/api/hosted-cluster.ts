@@ -77,7 +77,6 @@ export class HostedCluster implements Omit<ClusterOperations, 'start'> {
       }),
     );
     assertSettingsApplied(cluster.plan, request);
-    cluster.observer.watch();
     await cluster.startAll({ profile });
     say(`${cluster.plan.processes.map(({ name }) => name).join(', ')}: ready`);
     const withoutServer = linkServer?.text ?? 'start the cluster with { links: true }.';

@@ -18,7 +18,7 @@ const belowCluster = lab('judge run settings machine network targets access faul
 const belowTrial = [...base, ...clients, ...model('cluster known-issues'), ...belowCluster, ...lab('cluster traffic')];
 const wholeLab = [
   ...belowTrial,
-  ...lab('user-cluster local-cluster trial assertions audit actions upgrade stock-clients'),
+  ...lab('user-cluster local-cluster trial assertions audit runner actions upgrade stock-clients'),
 ];
 
 export const allowedImports: Readonly<Record<string, readonly string[]>> = {
@@ -67,8 +67,9 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/trial': belowTrial,
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
   'tools/lab/audit': [...belowTrial, ...server('store'), ...lab('trial assertions')],
+  'tools/lab/runner': [...belowTrial, ...lab('trial audit')],
   'tools/lab/actions': [...belowTrial, ...server('store'), ...lab('trial assertions')],
-  'tools/lab/upgrade': [...belowTrial, ...server('admin'), ...lab('trial assertions audit')],
+  'tools/lab/upgrade': [...belowTrial, ...server('admin'), ...lab('trial assertions audit runner')],
   'tools/lab/stock-clients': [...belowTrial, ...server('filter store'), ...lab('trial assertions audit')],
 
   'tools/api': belowTrial,

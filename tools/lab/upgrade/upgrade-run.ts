@@ -18,6 +18,7 @@ import { demonstratesHarm } from './plan-file.ts';
 import { isSafetyViolation } from '../judge/checks.ts';
 import { probeFirstEpochs } from './first-epochs.ts';
 import { upgradeTargets } from './scenarios/cluster-site.ts';
+import type { HistoryRecorder } from '../run/history-recorder.ts';
 
 export interface UpgradeRunOptions extends Pick<PlanRunnerOptions, 'onEvent' | 'showTheLoss' | 'provokes' | 'mayGoOn'> {
   readonly site: Site;
@@ -27,8 +28,6 @@ export interface UpgradeRunOptions extends Pick<PlanRunnerOptions, 'onEvent' | '
   readonly evidenceFolder: string;
   /** Messages per second of each ordinary producer. */
   readonly rate: number;
-  /** Adds the production workload, and lets the slaves copy an operator's changes first. */
-  readonly isThorough?: boolean;
   /** The parts of the production workload to leave out. */
   readonly without?: readonly WorkloadPart[];
   readonly hasProxy?: boolean;
@@ -45,10 +44,7 @@ interface AuditedGroup {
 /** The number of messages that a group must have acknowledged and delivered before it counts as serving. */
 export const warmUpMessageCount = 50;
 
-/**
- * A cluster under load, with a plan to run on it and the audit of each group. Scenarios and rehearsals differ only in
- * the options, and in what they ask afterwards. Disposal stops the load.
- */
+/** The subject of a run whose script is a plan: the load on all groups, and the audit of each. */
 export class UpgradeRun implements AsyncDisposable {
   readonly site: Site;
   readonly plan: UpgradePlan;
@@ -73,11 +69,10 @@ export class UpgradeRun implements AsyncDisposable {
     });
   }
 
-  /** Starts the cluster in the plan's initial state, and resolves when every group has messages and is being audited. */
+  /** Starts the load, and resolves when every group has messages and is being audited. */
   static async start(options: UpgradeRunOptions): Promise<UpgradeRun> {
     const { site, plan, profile, seed, evidenceFolder, rate, without = [], hasProxy = false, onProgress } = options;
     await using clients = new AsyncDisposableStack();
-    await site.start(profile);
     if (!site.members.some(isRunning))
       throw new SetupError('This plan cannot be run, because no server runs before its first step.');
     const groups = site.groups(false);
@@ -85,12 +80,9 @@ export class UpgradeRun implements AsyncDisposable {
     const shared = { site, seed, evidenceFolder, deadline: { deadlineMs: profile.deadlines.online } };
     // Create the production workload's topics before the main topic, so that a slave that has copied the main topic
     // has the others too.
-    const production =
-      !options.isThorough || demonstratesHarm(plan)
-        ? undefined
-        : clients.use(
-            await ProductionLoad.start({ ...shared, plan, without, targets: [site.from, site.to], hasProxy }),
-          );
+    const production = demonstratesHarm(plan)
+      ? undefined
+      : clients.use(await ProductionLoad.start({ ...shared, plan, without, targets: [site.from, site.to], hasProxy }));
     for (const group of groups) await createLoadTopic(site, group, profile);
     if (options.showTheLoss) {
       // A slave with a fixed role copies topics only every 10 s, and without the topic it would accept no messages as
@@ -104,7 +96,7 @@ export class UpgradeRun implements AsyncDisposable {
     await load.awaitFlow(groups, warmUpMessageCount);
     const run = new UpgradeRun(options, load);
     await Promise.all(run.#running.map(({ audit }) => audit.begin()));
-    if (options.isThorough) await run.awaitCopiedChanges();
+    await run.awaitCopiedChanges();
     // A DLedger group on a busy machine may be electing a leader, and the plan's steps are chosen by their roles.
     await awaitCondition('online', site, groups, profile);
     run.runner = await PlanRunner.prepare({
@@ -115,6 +107,10 @@ export class UpgradeRun implements AsyncDisposable {
     });
     run.#resources.use(clients.move());
     return run;
+  }
+
+  get history(): HistoryRecorder {
+    return this.load.history;
   }
 
   trialOf(group: string): Trial {

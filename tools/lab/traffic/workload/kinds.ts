@@ -13,6 +13,7 @@ import { quiet } from './messages/quiet.ts';
 import { timer } from './messages/timer.ts';
 import { transactional } from './messages/transactional.ts';
 import type { WorkloadMessage } from './messages/message.ts';
+import type { Settings } from '../../../base/input/settings-file.ts';
 
 /** Random choices follow this order, so add a kind at the end. */
 const table = { ordinary, batch, ordered, quiet, delayed, timer, transactional, pop };
@@ -62,6 +63,11 @@ export const consumerGroupFor = (kind: MessageKind) => consumerGroupName(consume
  * master.
  */
 export const unbatchedTransactionSettings = { transactionOpBatchInterval: '3600000', transactionOpMsgMaxSize: '1' };
+
+/** Returns `unbatchedTransactionSettings` if the brokers have that service. */
+export function transactionSettingsFor({ isReference, release }: { isReference: boolean; release: Release }): Settings {
+  return !isReference && release === 'new' ? unbatchedTransactionSettings : {};
+}
 
 /** The topics whose consumers get each message as soon as it is stored. */
 export function immediateDeliveryTopics(kinds: readonly MessageKind[]): string[] {

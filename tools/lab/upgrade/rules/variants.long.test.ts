@@ -19,6 +19,7 @@ import { type Site, isRunning, processOf } from '../site.ts';
 import { isSynchronous } from '../script/synchronous-replication.ts';
 import { warningsOf } from './order-rule.ts';
 import { PlanSteps } from '../scenarios/plan-steps.ts';
+import { Run } from '../../runner/run.ts';
 
 const targets = parseTargets('reference', null);
 await prepareTargets(targets.all);
@@ -53,7 +54,8 @@ async function outcomeOf(yaml: string, shape: SiteShape) {
   const plan = path.join(folder.path, 'variant.yaml');
   writeFileSync(plan, yaml);
   const lab = { targets, profile, seed: 1, evidenceFolder: path.join(folder.path, 'evidence'), observe() {} };
-  await using trial = await PlanSteps.start({ ...lab, plan, shape, provokes: true }, false);
+  await using started = await Run.start(await PlanSteps.setup({ ...lab, plan, shape, provokes: true }, false));
+  const trial = started.subject;
   await until('a broker has accepted a retry', () => trial.load.acceptedRetries, Boolean, { deadlineMs: 60_000 });
   const wasSynchronous = isGroupSynchronous(trial.site);
   const processes = new Map(trial.site.members.map((member) => [member, processOf(member).pid]));

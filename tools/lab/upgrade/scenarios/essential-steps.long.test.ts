@@ -13,15 +13,16 @@ import { readProfile } from '../../settings/profile.ts';
 import { parseTargets } from '../../targets/targets.ts';
 import { readPlan } from '../plan-file.ts';
 import { PlanSteps } from './plan-steps.ts';
+import { Run } from '../../runner/run.ts';
 
 const targets = parseTargets('reference', null);
 
-async function startTrial(plan: string, groups: number, folder: string, showTheLoss = false): Promise<PlanSteps> {
+async function startTrial(plan: string, groups: number, folder: string, showTheLoss = false) {
   await prepareTargets(targets.all);
   const shape = { namesrvs: 2, controllers: 1, groups, replicas: Math.max(2, readPlan(plan).start.replicasLeast) };
   const lab = { targets, profile: readProfile(targets.defaultProfile), seed: 1 };
   const evidenceFolder = path.join(folder, 'evidence');
-  return await PlanSteps.start({ ...lab, plan, shape, evidenceFolder, observe() {} }, showTheLoss);
+  return await Run.start(await PlanSteps.setup({ ...lab, plan, shape, evidenceFolder, observe() {} }, showTheLoss));
 }
 
 /** A plan can forbid writes before the first delayed message is due, and then has no retry to lose. */
@@ -38,7 +39,8 @@ async function awaitRetry({ load }: PlanSteps): Promise<void> {
 async function rehearse(name: string, groups: number, ...without: string[]): Promise<void> {
   await using folder = await temporaryFolder();
   const plan = without.length === 0 ? name : writePlanWithout(name, without, folder.path);
-  await using trial = await startTrial(plan, groups, folder.path);
+  await using started = await startTrial(plan, groups, folder.path);
+  const trial = started.subject;
   await awaitRetry(trial);
   await trial.run();
   trial.assertEveryStepHeld();
@@ -80,7 +82,8 @@ test('fixed-roles-to-users loses an added account unless it copies the accounts 
 
 test('a loss in an upgrade names the broker that acknowledged each message', async () => {
   await using folder = await temporaryFolder();
-  await using trial = await startTrial('master-slave-slave-first', 1, folder.path, true);
+  await using started = await startTrial('master-slave-slave-first', 1, folder.path, true);
+  const trial = started.subject;
   await trial.run();
   const failure = await trial.assertNoLoss().then(() => assert.fail('Nothing was lost.'), failureDetails);
   const { origins, count } = failure.violations!.find(({ check }) => check === 'no-acknowledged-loss')!;
@@ -93,7 +96,8 @@ test('a loss in an upgrade names the broker that acknowledged each message', asy
 test('the audit of an unfinished plan counts a message of an emptied store as lost only if it was still pending', async () => {
   const audit = async (...without: string[]) => {
     await using folder = await temporaryFolder();
-    await using trial = await startTrial(writePlanWithout('dledger-emptied', without, folder.path), 1, folder.path);
+    await using started = await startTrial(writePlanWithout('dledger-emptied', without, folder.path), 1, folder.path);
+    const trial = started.subject;
     await awaitRetry(trial);
     await trial.run(trial.runner.script.find(({ action }) => action.verb === 'clear')!.number);
     assert.equal(trial.result.outcome, 'stopped');

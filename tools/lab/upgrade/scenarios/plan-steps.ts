@@ -22,11 +22,13 @@ import { ConditionFailure, ignoreUnlessLabBug, Inconclusive, ScenarioError } fro
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import { prepareTargets } from '../../cluster/prepare-targets.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { MessageCheck } from '../load/message-check.ts';
 import { isInVersionRange } from '../script/release-ranges.ts';
 import { UpgradeRun } from '../upgrade-run.ts';
 import { commitLogFolders } from '../../cluster/cluster-server.ts';
+import type { HistoryRecorder } from '../../run/history-recorder.ts';
+import type { RunSetup } from '../../runner/run.ts';
+import { transactionSettingsFor } from '../../traffic/workload/kinds.ts';
 
 export interface PlanStepsOptions extends Omit<ClusterOptions, 'targets' | 'heldBack' | 'mayEnter'> {
   readonly targets: Targets;
@@ -71,18 +73,29 @@ export class PlanSteps implements AsyncDisposable {
     this.#isHarmful = isHarmful;
   }
 
-  /** Starts the site in the plan's starting state, with messages in every group and running traffic. */
-  static async start(options: PlanStepsOptions, showTheLoss: boolean): Promise<PlanSteps> {
+  /** Prepares a run that begins in the plan's initial state, with messages in every group and running traffic. */
+  static async setup(options: PlanStepsOptions, showTheLoss: boolean): Promise<RunSetup<PlanSteps>> {
     const plan = options.keepsWorkarounds ? readPlan(options.plan) : withoutWorkarounds(readPlan(options.plan));
-    const { targets, shape, observe } = options;
+    const { targets, shape, profile, observe } = options;
     const from =
       options.from ?? [targets.old, targets.new].find((target) => isInVersionRange(target, plan.from)) ?? targets.old;
     await prepareTargets([from]);
-    await using resources = new AsyncDisposableStack();
-    const { site } = resources.use(await prepareClusterSite({ plan, shape, from, to: targets.new, cluster: options }));
-    const run = await UpgradeRun.start({ ...options, site, plan, rate: 40, showTheLoss, onEvent: noteIn(observe) });
-    resources.move();
-    return new PlanSteps(options, run, showTheLoss);
+    const config = { broker: { ...transactionSettingsFor(targets.new), ...options.config?.broker } };
+    const wanted = { plan, shape, from, to: targets.new, cluster: { ...options, config } };
+    const { site, cluster } = await prepareClusterSite(wanted);
+    const upgrade = { ...options, site, plan, rate: 40, showTheLoss, onEvent: noteIn(observe) };
+    return {
+      cluster,
+      profile,
+      heldBack: site.heldBack,
+      workload: async () => new PlanSteps(options, await UpgradeRun.start(upgrade), showTheLoss),
+      audit: (steps) => steps.audit(),
+      auditSafety: (steps) => steps.auditMessages(),
+    };
+  }
+
+  get history(): HistoryRecorder {
+    return this.load.history;
   }
 
   /**
@@ -294,7 +307,6 @@ export class PlanSteps implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#run[Symbol.asyncDispose]();
-    await this.site.cluster[Symbol.asyncDispose]();
   }
 
   get #groupsNow(): string[] {
@@ -323,10 +335,6 @@ export class PlanSteps implements AsyncDisposable {
     );
     await cluster.mend(cluster.server(master.name));
     await awaitCondition('in the SyncStateSet', this.site, [group], this.#options.profile);
-  }
-
-  assertNoUnexpectedExit(): void {
-    this.site.cluster.assertNoUnexpectedExit();
   }
 }
 

@@ -42,7 +42,7 @@ export async function makeRoundTrip(plan: UpgradePlan, from: Target, to: Target)
   const config = { broker: { mappedFileSizeCommitLog, allAckInSyncStateSet: true } };
   const cluster = { profile, seed: 1, evidenceFolder: folder.path, config };
   await using started = await prepareClusterSite({ plan, shape, from, to, cluster });
-  await started.site.start(cluster.profile);
+  await started.cluster.startAll({ profile, heldBack: started.site.heldBack });
   const { site } = started;
   const groups = site.groups(false);
   await awaitCondition('online', site, groups, profile);

@@ -9,6 +9,7 @@ import { readProfile } from '../../settings/profile.ts';
 import { apacheTarget } from '../../targets/apache.ts';
 import { parseTargets } from '../../targets/targets.ts';
 import { PlanSteps } from './plan-steps.ts';
+import { Run } from '../../runner/run.ts';
 
 const skip = await skipWithout('java', 'mvn');
 const shape = { namesrvs: 1, controllers: 1, groups: 1, replicas: 2 };
@@ -33,7 +34,8 @@ for (const [plan, release] of [
       from: apacheTarget(release),
       keepsWorkarounds: true,
     };
-    await using trial = await PlanSteps.start(options, false);
+    await using started = await Run.start(await PlanSteps.setup(options, false));
+    const trial = started.subject;
     await trial.run();
     trial.assertEveryStepHeld();
     await trial.assertFailoverWorks();

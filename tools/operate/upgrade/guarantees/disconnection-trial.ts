@@ -18,7 +18,7 @@ import { startLinkServer } from '../../../lab/network/link-server.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import type { Topology } from '../../../lab/settings/topology-nodes.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { Trial } from '../../../lab/trial/trial.ts';
+import type { Trial } from '../../../lab/trial/trial.ts';
 import { upgradeTargets } from '../../../lab/upgrade/scenarios/cluster-site.ts';
 import { type Site, type SiteMember, isRunning } from '../../../lab/upgrade/site.ts';
 import { copySettingsForScenario } from '../../../lab/user-cluster/scenario-copy.ts';
@@ -34,6 +34,8 @@ import { type Target, inheritedRelease } from '../../../lab/targets/target.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../../model/known-issues/known-issue.ts';
 import { TimelineCheck } from '../../../lab/assertions/group/timeline-check.ts';
 import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
+import { groupSetup } from '../../../lab/runner/group-setup.ts';
+import { run } from '../../../lab/runner/run.ts';
 
 /** The result of disconnecting a master. These fields appear in the JSON output. */
 export type DisconnectionTrialResult = {
@@ -158,12 +160,20 @@ export async function runDisconnectionTrial(
       host: realHost(toxiproxyUrl),
       observe: () => undefined,
     };
-    const trial = stack.use(await Trial.start(options));
+    const setup = await groupSetup(options, null);
+    stack.use(setup.cluster);
+    const audit = async (trial: Trial) => void (await compareReplicas(trial, 'master disconnected'));
     const explain = (violations: readonly Violation[]) =>
       issuesExplaining(violations, targets.of('broker', 'new'), evidenceFolder);
-    await disconnectMaster(trial, hasOwnTimeouts, onProgress);
-    onProgress?.('reconnecting the old master, and counting the messages');
-    return { ...subject, ...(await countLoss(trial, explain)) };
+    let loss!: Awaited<ReturnType<typeof countLoss>>;
+    // The script accounts for the messages itself, because a loss is its result, and no failure.
+    await run({ ...setup, audit, auditSafety: undefined }, async (trial) => {
+      await disconnectMaster(trial, hasOwnTimeouts, onProgress);
+      onProgress?.('reconnecting the old master, and counting the messages');
+      loss = await countLoss(trial, explain);
+      return loss.violations.length === 0 || loss.knownIssues.length > 0;
+    });
+    return { ...subject, ...loss };
   } catch (thrown) {
     if (isLabBug(thrown)) throw thrown;
     return { ...subject, lost: null, reason: errorText(thrown).split('\n')[0]! };
@@ -211,14 +221,12 @@ async function countLoss(trial: Trial, explain: (violations: readonly Violation[
   const served = await ledger.checkServed(lossAllowedBySettings);
   const { lost, violations, overload } = served.violations.length > 0 ? served : await ledger.checkDelivered();
   if (overload !== undefined) throw overload;
-  const issues = explain(violations);
-  if (violations.length === 0 || issues.length > 0) await compareReplicas(trial, 'master disconnected');
   const allLost = lost.length > 0 ? lost : served.lost;
   return {
     acknowledged: trial.traffic.ledger.tally.count('SEND_OK'),
     lost: allLost.length,
     losses: lossPeriodsOf(allLost),
-    knownIssues: issues,
+    knownIssues: explain(violations),
     violations: violations.map(({ check, text }) => ({ check, text })),
     stoppedMs: trial.with(OutageMeter).resumedAfterMs,
   };

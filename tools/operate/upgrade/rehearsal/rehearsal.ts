@@ -1,26 +1,23 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Settings } from '../../../base/input/settings-file.ts';
-import { isLoss } from '../../../lab/judge/checks.ts';
-import { readProfile } from '../../../lab/settings/profile.ts';
+import { readProfile, type Profile } from '../../../lab/settings/profile.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { capabilities, type Capability } from '../../../lab/targets/capabilities.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import type { PlanEvent, PlanResult } from '../../../lab/upgrade/run/plan-result.ts';
+import type { PlanEvent } from '../../../lab/upgrade/run/plan-result.ts';
 import { type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { unbatchedTransactionSettings, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
+import { type WorkloadPart, transactionSettingsFor } from '../../../lab/traffic/workload/kinds.ts';
 import {
   type InitialMasters,
   type ScriptStep,
   expandPlanToScript,
   expectedMasters,
 } from '../../../lab/upgrade/script/script.ts';
-import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import {
   type DisconnectionTrialResult,
   type DisconnectionCase,
-  disconnectionCasesOf,
   runDisconnectionTrial,
 } from '../guarantees/disconnection-trial.ts';
 import type { SiteAccess } from '../site/access/site-access.ts';
@@ -28,8 +25,6 @@ import { siteTlsOf } from '../site/tls/site-tls.ts';
 import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
 import { clusterNotStartedError } from './not-started.ts';
 import type { RehearsalPhase } from './terminal/progress.ts';
-import { compareOriginalLog, type OriginalLogComparison } from '../stores/original-log.ts';
-import { type PendingMessageOutcome, awaitPendingOutcome } from '../stores/pending-outcome.ts';
 import type { SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -37,13 +32,12 @@ import { doctorNotes, type UserFiles } from './notes/doctor-notes.ts';
 import { checkUserStores, copyUserStores } from '../stores/user-stores.ts';
 import { prepareUserSite, type UserSite } from '../site/user-site.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
-import { type FailoverTrialResults, runFailoverTrial, synchronousGroups } from '../guarantees/failover-trial.ts';
 import { createScratchFolder, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
-import { rehearseRollback, type RollbackResult } from './rollback.ts';
-import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 import { type RehearsalEvidence, judgeRehearsal, rehearsalHistories } from './result/history-verdict.ts';
-import { UpgradeRun, type UpgradeRunOptions } from '../../../lab/upgrade/upgrade-run.ts';
+import { UpgradeRun } from '../../../lab/upgrade/upgrade-run.ts';
 import { auditNotes } from '../../../lab/run/notes.ts';
+import { type PlayedRehearsal, playRehearsal, type ScriptResult } from './play-rehearsal.ts';
+import { run } from '../../../lab/runner/run.ts';
 
 export interface RehearsalOptions {
   readonly servers: readonly DeployedServer[];
@@ -75,19 +69,7 @@ export interface RehearsalOptions {
   readonly mayGoOn?: (step: ScriptStep) => Promise<boolean>;
 }
 
-export interface RehearsalResult {
-  readonly script: readonly ScriptStep[];
-  /** The master of each group before the upgrade. */
-  readonly masters: InitialMasters;
-  readonly run: PlanResult;
-  readonly messageCheck: MessageCheck | null;
-  readonly ownLogs: readonly OriginalLogComparison[];
-  /** What became of the messages that were pending in the user's stores, with one entry for each group that had any. */
-  readonly pending: readonly PendingMessageOutcome[];
-  /** Null if no trial failover was requested, or the upgrade did not complete. */
-  readonly failover: FailoverTrialResults | null;
-  /** Null if no rollback was requested, or none was possible. */
-  readonly wayBack: RollbackResult | null;
+export interface RehearsalResult extends ScriptResult {
   readonly evidence?: RehearsalEvidence;
   /**
    * The ids of the known issues that explain failed checks. The violations that they explain are left out of
@@ -109,6 +91,9 @@ export class Rehearsal implements AsyncDisposable {
   readonly #resources: AsyncDisposableStack;
   /** Aborted on disposal. After that, nothing more is copied, started or written. */
   readonly #disposal = new AbortController();
+  readonly #profile: Profile;
+  readonly #shownIssues: string[] = [];
+  readonly #notChecked = new Set<string>();
   #script: ScriptStep[] | undefined;
 
   private constructor(
@@ -119,6 +104,7 @@ export class Rehearsal implements AsyncDisposable {
   ) {
     this.tlsNotes = tlsNotes;
     this.#options = options;
+    this.#profile = readProfile(options.profile);
     this.#userSite = userSite;
     this.#resources = resources;
   }
@@ -132,8 +118,7 @@ export class Rehearsal implements AsyncDisposable {
     resources.defer(() => removeOwnedAsync(options.folder, 'private'));
     const tls = siteTlsOf(options.servers, userWorkingFolder(), path.join(options.folder, 'tls'));
     const { to, without = [] } = options;
-    const batches = !to.isReference && to.release === 'new' && !without.includes('transactional');
-    const overrides = { ...(batches && unbatchedTransactionSettings), ...options.overrides };
+    const overrides = { ...(!without.includes('transactional') && transactionSettingsFor(to)), ...options.overrides };
     const userSite = resources.use(
       await prepareUserSite({ ...options, overrides, tls, profile: readProfile(options.profile) }),
     );
@@ -173,106 +158,68 @@ export class Rehearsal implements AsyncDisposable {
   }
 
   async run(): Promise<RehearsalResult> {
-    const {
-      evidenceFolder,
-      profile,
-      onEvent,
-      onProgress,
-      mayGoOn,
-      wayBack = false,
-      failover = false,
-      proxies = [],
-    } = this.#options;
+    const { evidenceFolder, onProgress } = this.#options;
     const { site, withUserPaths } = this.#userSite;
-    const { deadlines } = readProfile(profile);
-    const script = this.script();
-    const { signal } = this.#disposal;
-    const userStores = await copyUserStores({ ...this.#options, userSite: this.#userSite, script }, signal);
+    const copied = { ...this.#options, userSite: this.#userSite, script: this.script() };
+    const userStores = await copyUserStores(copied, this.#disposal.signal);
     onProgress('starting the cluster in its pre-upgrade state', 'start');
-    const deadline = { deadlineMs: deadlines.online };
-    const shownIssues: string[] = [];
-    const notChecked = new Set<string>();
-    await using upgrade = await this.#start({
-      ...this.#options,
-      site,
-      profile: readProfile(profile),
-      rate: messagesPerSecond,
-      hasProxy: proxies.length > 0,
-      provokes: true,
-      isThorough: true,
-      observe(kind, value, text) {
-        if (kind === auditNotes.knownIssue) shownIssues.push(String(value));
-        else if (kind === auditNotes.notChecked) notChecked.add(String(value));
-        else if (kind === auditNotes.skipped) notChecked.add(capabilities[value as Capability]);
-        else onProgress(text);
-      },
-      onEvent: (event) => onEvent(eventIn(withUserPaths, event)),
-      async mayGoOn(step) {
-        const goesOn = (await mayGoOn?.(step)) ?? true;
-        signal.throwIfAborted();
-        return goesOn;
-      },
-    });
-    const { runner, load } = upgrade;
-    const synchronous = synchronousGroups(site);
-    const executed = resultIn(withUserPaths, await runner.run());
-    const checked = executed.outcome === 'completed' || executed.outcome === 'stopped';
-    onProgress('comparing acknowledged messages with stored messages', 'check');
-    const isUpgraded = executed.outcome === 'completed' && executed.harms.length === 0;
-    if (isUpgraded) await upgrade.audit();
-    const broken = upgrade.found.map(({ check, rows, text }) => ({ check, rows, text: withUserPaths(text) }));
-    const goesBack = wayBack && isUpgraded && runner.noReturn === null;
-    const messageCheck = checked ? withBroken(await load.checkMessages(goesBack), broken) : null;
-    await load.off();
-    const ownLogs = checked ? await Promise.all(userStores.logs.map((log) => compareOriginalLog(log, site))) : [];
-    if (checked && userStores.pending.length > 0)
-      onProgress('searching for the messages that were pending in your stores');
-    const pending = checked
-      ? await Promise.all(userStores.pending.map((group) => awaitPendingOutcome(group, site, deadline)))
-      : [];
-    const triesFailover = failover && isUpgraded;
-    const cases = triesFailover ? disconnectionCasesOf(site, synchronous) : [];
-    if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters', 'kill');
-    const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, readProfile(profile)) : null;
-    const hasAll = lostCount(messageCheck) === 0 && !messageCheck?.violations.some(isLoss);
-    const trial = killed && { restart: killed.restart, electable: cases.flatMap((otherCase) => otherCase.groups) };
-    const context = {
-      userSite: this.#userSite,
-      upgrade,
-      profile: readProfile(profile),
-      onProgress,
-      signal,
+    const setup = {
+      cluster: site.cluster,
+      profile: this.#profile,
+      heldBack: site.heldBack,
+      workload: () => this.#startLoad(),
+      audit: (upgrade: UpgradeRun) => upgrade.audit(),
+      explainFailedStart: (thrown: unknown) => this.#explainFailedStart(thrown),
     };
-    const back = goesBack && hasAll ? await rehearseRollback(context, trial) : null;
-    if (back?.result.failure === null) await upgrade.audit();
-    await upgrade[Symbol.asyncDispose]();
-    const disconnected = killed === null ? [] : await this.#disconnectMasters(cases);
+    let played!: PlayedRehearsal;
+    await run(setup, async (upgrade) => {
+      const { signal } = this.#disposal;
+      const context = { ...this.#options, userSite: this.#userSite, upgrade, profile: this.#profile, signal };
+      played = await playRehearsal(context, userStores);
+      // The script has audited the upgraded cluster, and its trial failover leaves the brokers down.
+      return played.result.wayBack?.failure === null;
+    });
+    const { result, upgrade, disconnections } = played;
+    const disconnected = await this.#disconnectMasters(disconnections);
     const evidence = judgeRehearsal(rehearsalHistories(evidenceFolder));
     const violations = upgrade
       .unexplained(evidence.violations)
       .map((violation) => Object.assign(violation, { text: withUserPaths(violation.text) }));
     return {
-      script: runner.script,
-      masters: runner.masters,
-      run: executed,
-      messageCheck,
-      ownLogs,
-      pending,
-      failover: killed && {
-        ...killed.trial,
-        elections: back?.elections,
-        disconnected,
-      },
-      wayBack: back?.result ?? null,
+      ...result,
+      failover: result.failover && { ...result.failover, disconnected },
       evidence: { ...evidence, violations },
-      shownIssues,
-      notChecked: [...notChecked],
+      shownIssues: this.#shownIssues,
+      notChecked: [...this.#notChecked],
     };
   }
 
+  async #startLoad(): Promise<UpgradeRun> {
+    const { onEvent, onProgress, mayGoOn, proxies = [] } = this.#options;
+    const { site, withUserPaths } = this.#userSite;
+    return await UpgradeRun.start({
+      ...this.#options,
+      site,
+      profile: this.#profile,
+      rate: messagesPerSecond,
+      hasProxy: proxies.length > 0,
+      provokes: true,
+      observe: (kind, value, text) => {
+        if (kind === auditNotes.knownIssue) this.#shownIssues.push(String(value));
+        else if (kind === auditNotes.notChecked) this.#notChecked.add(String(value));
+        else if (kind === auditNotes.skipped) this.#notChecked.add(capabilities[value as Capability]);
+        else onProgress(text);
+      },
+      onEvent: (event) => onEvent(eventIn(withUserPaths, event)),
+      mayGoOn: async (step) => {
+        const goesOn = (await mayGoOn?.(step)) ?? true;
+        this.#disposal.signal.throwIfAborted();
+        return goesOn;
+      },
+    });
+  }
+
   async #disconnectMasters(cases: readonly DisconnectionCase[]): Promise<DisconnectionTrialResult[]> {
-    // Stop the rehearsal's cluster first. The trials depend on timing, so they must not share the machine with it.
-    await this.#userSite[Symbol.asyncDispose]();
     const results: DisconnectionTrialResult[] = [];
     for (const [i, trialCase] of cases.entries()) {
       this.#disposal.signal.throwIfAborted();
@@ -291,34 +238,16 @@ export class Rehearsal implements AsyncDisposable {
     await this.#resources.disposeAsync();
   }
 
-  /** Throws `ClusterNotStarted` if the cluster or its load does not start. */
-  async #start(options: UpgradeRunOptions): Promise<UpgradeRun> {
-    try {
-      return await UpgradeRun.start(options);
-    } catch (thrown) {
-      if (thrown instanceof SetupError || this.#disposal.signal.aborted) throw thrown;
-      const { site, withUserPaths } = this.#userSite;
-      const { evidenceFolder, shown } = this.#options;
-      const faults = doctorNotes(this.files).flatMap(({ when, text }) => (when === 'before' ? [text] : []));
-      throw await clusterNotStartedError(site, withUserPaths(errorText(thrown)), { evidenceFolder, shown, faults });
-    }
+  async #explainFailedStart(thrown: unknown): Promise<unknown> {
+    if (thrown instanceof SetupError || this.#disposal.signal.aborted) return thrown;
+    const { site, withUserPaths } = this.#userSite;
+    const { evidenceFolder, shown } = this.#options;
+    const faults = doctorNotes(this.files).flatMap(({ when, text }) => (when === 'before' ? [text] : []));
+    return await clusterNotStartedError(site, withUserPaths(errorText(thrown)), { evidenceFolder, shown, faults });
   }
-}
-
-function withBroken(messageCheck: MessageCheck, violations: readonly Violation[]): MessageCheck {
-  return { ...messageCheck, violations: [...messageCheck.violations, ...violations] };
 }
 
 function eventIn(withUserPaths: (text: string) => string, event: PlanEvent): PlanEvent {
   if ('text' in event) return { ...event, text: withUserPaths(event.text) };
   return 'reason' in event ? { ...event, reason: withUserPaths(event.reason) } : event;
-}
-
-function resultIn(withUserPaths: (text: string) => string, run: PlanResult): PlanResult {
-  const steps = run.steps.map((result) => ({
-    ...result,
-    reason: result.reason === null ? null : withUserPaths(result.reason),
-    seen: result.seen.map(withUserPaths),
-  }));
-  return { ...run, steps };
 }

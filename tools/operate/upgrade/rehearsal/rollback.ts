@@ -20,7 +20,7 @@ export interface RollbackResult {
   readonly messageCheck: MessageCheck | null;
 }
 
-interface RollbackContext {
+export interface RollbackContext {
   readonly userSite: UserSite;
   readonly upgrade: UpgradeRun;
   readonly profile: Profile;

@@ -8,12 +8,12 @@ import { ActionExecutor } from './play/player.ts';
 import { type RepeatCounts, repeatsByKind } from './repeats.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { type SimulatedHardware, SimulatedHost } from '../../../lab/host/simulated/simulated-host.ts';
 import { SimulatedGroupTrial } from './play/searched-group.ts';
 import type { ExplainedViolation } from '../../../lab/audit/known-findings.ts';
 import { Audit } from '../../../lab/audit/audit.ts';
+import { run } from '../../../lab/runner/run.ts';
 
 export interface ExecutedAction {
   readonly action: Action;
@@ -81,12 +81,16 @@ async function runOn(
   release: string,
   schedule: SimulatedSchedule,
 ): Promise<Omit<SimulatedRun, 'schedule' | 'digest' | 'folder'>> {
-  await using resources = new AsyncDisposableStack();
-  let group: SimulatedGroupTrial;
+  const played: ExecutedAction[] = [];
+  const found: Violation[] = [];
+  let group: SimulatedGroupTrial | undefined;
   try {
-    group = resources.use(await SimulatedGroupTrial.start(host, release, schedule));
-    await group.startWorkload(schedule);
+    await run(await SimulatedGroupTrial.setup(host, release, schedule), (started) => {
+      group = started;
+      return playAll(started, schedule, { played, found });
+    });
   } catch (thrown) {
+    if (group !== undefined) throw thrown;
     ignoreUnlessLabBug(thrown);
     const nothing = { violations: [], played: [], timeline: [], sends: [], unchecked: 0, allowed: 0, allowedAfter: {} };
     return {
@@ -97,38 +101,36 @@ async function runOn(
       endMs: Date.now(),
     };
   }
-  const played: ExecutedAction[] = [];
-  const violations = await playAll(group, schedule, played);
-  const { fates, trial } = group;
-  const sends = [...group.workload.sends];
+  const { fates, trial, ending, audited } = group!;
+  const { sends, deliveries } = ending;
   const allowed = [...fates.values()].flatMap((fate) => (fate.class === 'allowed' ? fate.by : []));
   return {
-    violations,
+    violations: [...found, ...audited],
     explainedViolations: trial.with(Audit).explainedViolations,
     played,
-    timeline: [...trial.cluster.timeline.events],
+    timeline: ending.timeline,
     sends,
     unchecked: sends.filter(({ key, outcome }) => outcome === 'SEND_OK' && !fates.has(key)).length,
     unproved: trial.history.unproved,
     allowed: allowed.length,
     allowedAfter: countAllowedLosses(allowed),
     repeated: repeatsByKind(
-      repeatedRows(group.workload.deliveries).map(({ key }) => key),
+      repeatedRows(deliveries).map(({ key }) => key),
       sends,
     ),
-    brokenPromises: group.brokenPromises,
-    endMs: Date.now(),
+    brokenPromises: ending.brokenPromises,
+    endMs: ending.atMs,
   };
 }
 
+/** Adds the actions and the violations to the lists, and returns whether the schedule was played to its end. */
 async function playAll(
   group: SimulatedGroupTrial,
   { actions, outlastsDamage }: SimulatedSchedule,
-  played: ExecutedAction[],
-): Promise<Violation[]> {
+  { played, found }: { readonly played: ExecutedAction[]; readonly found: Violation[] },
+): Promise<boolean> {
   const player = new ActionExecutor(group);
   const lastCheck: Action[] = actions.at(-1)?.kind === 'check' ? [] : [{ kind: 'check', at: null }];
-  const damage: Violation[] = [];
   for (const action of [...actions, ...lastCheck]) {
     played.push({
       action,
@@ -138,13 +140,15 @@ async function playAll(
     });
     const violations = action.kind === 'check' ? await group.recover() : [];
     if (violations.length > 0) played.push({ ...played.pop()!, violations });
-    if (violations.some((violation) => !outlastsDamage || isLoss(violation) || violation.check === 'recovery'))
-      return [...damage, ...violations];
-    damage.push(
-      ...violations.filter(({ check, id }) => !damage.some((earlier) => earlier.check === check && earlier.id === id)),
+    if (violations.some((violation) => !outlastsDamage || isLoss(violation) || violation.check === 'recovery')) {
+      found.push(...violations);
+      return false;
+    }
+    found.push(
+      ...violations.filter(({ check, id }) => !found.some((earlier) => earlier.check === check && earlier.id === id)),
     );
   }
-  return [...damage, ...(await group.audit())];
+  return true;
 }
 
 /** The schedule without the actions after its failure. */

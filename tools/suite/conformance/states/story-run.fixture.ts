@@ -21,7 +21,7 @@ interface World {
   get host(): Host;
   failpoints: boolean;
   profile: Profile;
-  beginEvidence(place: { uri: string; line: number; name: string }): void;
+  beginEvidence(place: { uri: string; line: number; name: string }, tags: readonly string[]): void;
   end(): Promise<void>;
 }
 
@@ -67,7 +67,7 @@ export class StoryRun implements AsyncDisposable {
     this.#world.failpoints = true;
     const { profile } = this.#world;
     this.#world.profile = { ...profile, environment: { ...profile.environment, ...story.environment } };
-    this.#world.beginEvidence({ uri: featureFile, line: 1, name: `${mode} ${story.name}` });
+    this.#world.beginEvidence({ uri: featureFile, line: 1, name: `${mode} ${story.name}` }, []);
     writeFileSync(path.join(path.dirname(featureFile), 'cells.yaml'), JSON.stringify(this.#topology));
   }
 

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { failureDetails, ignoreUnlessLabBug } from '../../../../base/errors.ts';
+import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { within } from '../../../../base/waiting/within.ts';
 import { recoverGroup } from '../../../../lab/actions/faults/heal-everything.ts';
 import { RecoveryCheck } from '../../../../lab/actions/faults/recovery-check.ts';
@@ -18,12 +19,12 @@ import type { ServerCommand } from '../../../../lab/host/simulated/protocol.ts';
 import type { SimulatedHost } from '../../../../lab/host/simulated/simulated-host.ts';
 import type { MessageFate } from '../../../../lab/judge/account.ts';
 import { isSafetyViolationOrLoss } from '../../../../lab/judge/checks.ts';
-import type { ControllerRecordEvent } from '../../../../lab/judge/history/events.ts';
-import type { Violation } from '../../../../lab/judge/history/ledger.ts';
+import type { ControllerRecordEvent, TimedEvent } from '../../../../lab/judge/history/events.ts';
+import type { Violation, Delivery, SendAttempt } from '../../../../lab/judge/history/ledger.ts';
 import { type RecoveryReading, recoveryDeadlineMs } from '../../../../lab/judge/recovery.ts';
 import { type Profile, readProfile } from '../../../../lab/settings/profile.ts';
 import { parseTargets } from '../../../../lab/targets/targets.ts';
-import { Trial } from '../../../../lab/trial/trial.ts';
+import type { Trial } from '../../../../lab/trial/trial.ts';
 import { simulatedTopology } from '../layout.ts';
 import { retryingConsumerPhrase, type SimulatedSchedule } from '../vocabulary.ts';
 import { JavaWorkload } from './java-workload.ts';
@@ -32,6 +33,9 @@ import { countReplicationShortfalls, type MissingCopies } from '../../../../lab/
 import { commitLogEndOffset, segmentFiles } from '../../../../lab/traffic/commit-log.ts';
 import { monitorCopies } from './copy-monitor.ts';
 import { passedCheckLine } from '../../../../lab/judge/credit/issue-evidence.ts';
+import type { HistoryRecorder } from '../../../../lab/run/history-recorder.ts';
+import type { RunSetup } from '../../../../lab/runner/run.ts';
+import { groupSetup } from '../../../../lab/runner/group-setup.ts';
 
 /** How long an action waits for its trigger, its server or its failpoint. This is longer than a failover takes. */
 export const actionWaitMs = 20_000;
@@ -48,6 +52,14 @@ const fixedSlaveMs = 16_000;
  */
 const toClients = { to: 'clients', delayMs: 20 };
 
+interface RunEnding {
+  readonly atMs: number;
+  readonly timeline: readonly TimedEvent[];
+  readonly sends: readonly SendAttempt[];
+  readonly deliveries: readonly Delivery[];
+  readonly brokenPromises: Record<string, number>;
+}
+
 /**
  * The broker group on which a simulated schedule runs. It wraps the `Trial`, adds observations that only a simulation
  * can make, and writes into the servers' logs the notes that known issues refer to.
@@ -57,6 +69,10 @@ export class SimulatedGroupTrial implements AsyncDisposable {
   readonly trial: Trial;
   /** The judge's latest decision on each message, by key. */
   readonly fates = new Map<string, MessageFate>();
+  /** The violations that the final audit found. */
+  audited: readonly Violation[] = [];
+  /** What had happened when the run ended. Stopping the clients and servers adds events that do not belong to it. */
+  ending!: RunEnding;
   readonly #deadlines: Record<keyof Profile['deadlines'], number>;
   readonly #violations: Violation[] = [];
   readonly #tails = new LogTails();
@@ -74,11 +90,15 @@ export class SimulatedGroupTrial implements AsyncDisposable {
     });
   }
 
-  /** Starts the servers. */
-  static async start(host: SimulatedHost, release: string, schedule: SimulatedSchedule): Promise<SimulatedGroupTrial> {
+  /** Prepares the run of a schedule. */
+  static async setup(
+    host: SimulatedHost,
+    release: string,
+    schedule: SimulatedSchedule,
+  ): Promise<RunSetup<SimulatedGroupTrial>> {
     const profile = readProfile(schedule.profile);
     const deadlineMs = schedule.recoveryMs ?? recoveryDeadlineMs;
-    const trial = await Trial.start({
+    const options = {
       host,
       topology: simulatedTopology(schedule),
       targets: parseTargets(release),
@@ -95,8 +115,20 @@ export class SimulatedGroupTrial implements AsyncDisposable {
       seed: schedule.seed,
       evidenceFolder: host.simulation.folder,
       observe: () => undefined,
-    });
-    return new SimulatedGroupTrial(host, trial);
+    };
+    const setup = await groupSetup(options, null);
+    const workload = async () => {
+      await using untilStarted = new AsyncDisposableStack();
+      const group = untilStarted.use(new SimulatedGroupTrial(host, await setup.workload()));
+      await group.#startWorkload(schedule);
+      untilStarted.move();
+      return group;
+    };
+    return { cluster: setup.cluster, profile: setup.profile, workload, audit: (group) => group.#audit(setup) };
+  }
+
+  get history(): HistoryRecorder {
+    return this.trial.history;
   }
 
   get workload(): JavaWorkload {
@@ -123,7 +155,7 @@ export class SimulatedGroupTrial implements AsyncDisposable {
     return Object.fromEntries(trial.replicas.map((server) => [server.name, endOf(logFolder(trial, server))]));
   }
 
-  get brokenPromises(): Record<string, number> {
+  get #brokenPromises(): Record<string, number> {
     const { group: name, cluster, replicas } = this.trial;
     const group = {
       name,
@@ -134,7 +166,7 @@ export class SimulatedGroupTrial implements AsyncDisposable {
     return countReplicationShortfalls(this.#missingCopies, group);
   }
 
-  async startWorkload(schedule: SimulatedSchedule): Promise<void> {
+  async #startWorkload(schedule: SimulatedSchedule): Promise<void> {
     const { workload, pending, actions, hasWholeAudit, socketBufferBytes: bytes } = schedule;
     const { trial, host } = this;
     await awaitGroupOnline(trial);
@@ -200,14 +232,23 @@ export class SimulatedGroupTrial implements AsyncDisposable {
   }
 
   /** Stops sending, and checks that every protected message has reached its consumer. */
-  async audit(): Promise<Violation[]> {
-    return await this.#violationsOf(async () => {
+  async #audit(setup: RunSetup<Trial>): Promise<void> {
+    this.audited = await this.#violationsOf(async () => {
       await this.trial.with(WorkloadCheck).assertAllKept();
-      await this.trial.with(Audit).check(null);
+      await setup.audit(this.trial);
     });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    const messages = this.trial.with(WorkloadCheck);
+    const { sends = [], deliveries = [] } = messages.isStarted ? messages.workload : {};
+    this.ending = {
+      atMs: Date.now(),
+      timeline: [...this.trial.cluster.timeline.events],
+      sends: [...sends],
+      deliveries: [...deliveries],
+      brokenPromises: this.#brokenPromises,
+    };
     await this.trial[Symbol.asyncDispose]();
   }
 
