@@ -100,6 +100,9 @@ assertions:
   singles-and-batches-acknowledged: each send of a single message or a batch is acknowledged
   singles-and-batches-refused: each send of a single message or a batch is refused
   singles-and-batches-time-out: each send of a single message or a batch ends with FLUSH_SLAVE_TIMEOUT
+  writes-acknowledged: each kind of write is acknowledged
+  writes-refused: each kind of write is refused
+  writes-time-out: each kind of write ends with FLUSH_SLAVE_TIMEOUT
   refused-not-stored: no refused message is stored
   refuses-messages: '* refuses messages'
   refuses-oversized: '* refuses a message that is larger than a commit log file'

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Then, When } from '@cucumber/cucumber';
 import { isSettingTrue } from '../tools/base/input/settings-file.ts';
 import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clients/direct-messages.ts';
-import type { DirectMessageKind } from '../tools/lab/actions/clients/direct-kinds.ts';
+
 import { SentBackMessages } from '../tools/lab/actions/clients/sent-back-messages.ts';
 import { UnreplicatedWrites, unreplicatedWritesStep } from '../tools/lab/actions/faults/unreplicated-writes.ts';
 import { ArmedFaults, armFailpointStep } from '../tools/lab/actions/faults/failpoints.ts';
@@ -11,6 +11,7 @@ import { resolveRunningServers, resolveServers } from '../tools/lab/trial/who.ts
 import { after, allowedAnywhere, producesMessages, inControllerMode, appliesToBrokers } from './support/after.ts';
 import { allOf, declares, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
+import type { SendKindName } from '../tools/lab/traffic/writes/writes.ts';
 
 const directMessages = 'the master is sent 1 direct message';
 const timerMessages = 'the master is sent 1 direct message with a timer of 5 s';
@@ -44,10 +45,10 @@ for (const [verb, way] of Object.entries(ways)) {
 When(
   '{who} is sent {int} direct {messageKind} message(s)',
   traits(
-    (_who: string, _count: number, kind: DirectMessageKind) => (kind === 'timer' ? { needsRelease5: true } : {}),
+    (_who: string, _count: number, kind: SendKindName) => (kind === 'timer' ? { needsRelease5: true } : {}),
     sendsTimers,
   ),
-  async function (this: SwitchlabWorld, who: string, count: number, kind: DirectMessageKind) {
+  async function (this: SwitchlabWorld, who: string, count: number, kind: SendKindName) {
     for (const server of await resolveRunningServers(this.trial, who))
       await this.trial.with(DirectMessages).send(server, { count, kind });
   },
@@ -56,7 +57,7 @@ When(
 Then(
   'a direct {messageKind} message to {who} {sendEnd}',
   sendsTimers,
-  async function (this: SwitchlabWorld, kind: DirectMessageKind, who: string, end: ExpectedOutcome['kind']) {
+  async function (this: SwitchlabWorld, kind: SendKindName, who: string, end: ExpectedOutcome['kind']) {
     for (const server of await resolveServers(this.trial, who))
       await this.trial.with(DirectMessages).send(server, { count: 1, kind }, { kind: end });
   },
@@ -65,7 +66,7 @@ Then(
 Then(
   'a direct {messageKind} message to {who} is refused with code {int}',
   sendsTimers,
-  async function (this: SwitchlabWorld, kind: DirectMessageKind, who: string, code: number) {
+  async function (this: SwitchlabWorld, kind: SendKindName, who: string, code: number) {
     for (const server of await resolveServers(this.trial, who))
       await this.trial.with(DirectMessages).send(server, { count: 1, kind }, { kind: 'refused', code });
   },

@@ -17,6 +17,7 @@ import {
 } from './support/after.ts';
 import { allOf, declares, traitsOfFaultOnRole, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
+import { assertEveryWriteEnds } from '../tools/lab/actions/clients/every-write.ts';
 
 Given('brokers whose files lack {word}', beforeCluster, function (this: SwitchlabWorld, key: string) {
   this.leaveOut('broker', key);
@@ -86,10 +87,22 @@ Then(
   },
 );
 
+const sendsDirectly = allOf(declares({ gives: ['the master is sent 1 direct message'] }), producesMessages);
+
 Then(
   'each send of a single message or a batch {sendEnd}',
-  allOf(declares({ gives: ['the master is sent 1 direct message'] }), producesMessages),
+  sendsDirectly,
   async function (this: SwitchlabWorld, outcome: ExpectedOutcome['kind']) {
-    await this.trial.with(DirectMessages).awaitOutcome(await this.trial.master(), outcome);
+    const master = await this.trial.master();
+    for (const kind of ['ordinary', 'batch'] as const)
+      await this.trial.with(DirectMessages).awaitOutcome(master, kind, outcome);
+  },
+);
+
+Then(
+  'each kind of write {sendEnd}',
+  sendsDirectly,
+  async function (this: SwitchlabWorld, outcome: ExpectedOutcome['kind']) {
+    await assertEveryWriteEnds(this.trial, outcome);
   },
 );

@@ -48,6 +48,15 @@ Feature: Acknowledgement of sends
       When a slave is killed
       Then each send of a single message or a batch is refused
 
+    @id:min-in-sync-every-write @guide
+    Scenario: minInSyncReplicas=2 applies to every kind of write
+      Given brokers with the settings
+        | minInSyncReplicas | 2 |
+      And 2 replicas under an embedded controller
+      Then each kind of write is acknowledged
+      When a slave is killed
+      Then each kind of write is refused
+
     @id:min-in-sync-after-events @guide
     Scenario: minInSyncReplicas=2 accepts sends with two replicas, and refuses them with one, after a restart, a failover and a reconnection
       Given brokers with the settings
@@ -104,6 +113,19 @@ Feature: Acknowledgement of sends
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
+
+    @id:all-ack-every-write @guide
+    Scenario: every kind of write waits for a paused slave
+      Given brokers with the settings
+        | allAckInSyncStateSet     | true  |
+        | recallMessageEnable      | true  |
+        | slaveTimeout             | 500   |
+        | haMaxTimeSlaveNotCatchup | 60000 |
+        | haHousekeepingInterval   | 60000 |
+      And 2 replicas under an embedded controller
+      Then each kind of write is acknowledged
+      When a slave is paused
+      Then each kind of write ends with FLUSH_SLAVE_TIMEOUT
 
     @id:all-ack-after-events @guide
     Scenario: single messages and batches wait for a paused slave after a restart, a failover and a reconnection
@@ -232,6 +254,16 @@ Feature: Acknowledgement of sends
       Then each send of a single message or a batch is acknowledged
       When a slave is killed
       Then each send of a single message or a batch ends with FLUSH_SLAVE_TIMEOUT
+
+    @id:in-sync-replicas-every-write @guide
+    Scenario: inSyncReplicas=2 applies to every kind of write
+      Given brokers with the settings
+        | inSyncReplicas | 2   |
+        | slaveTimeout   | 500 |
+      And 2 replicas under an embedded controller
+      Then each kind of write is acknowledged
+      When a slave is killed
+      Then each kind of write ends with FLUSH_SLAVE_TIMEOUT
 
     @id:in-sync-replicas-after-events @guide
     Scenario: inSyncReplicas=2 acknowledges sends with two replicas, and not with one, after a restart, a failover and a reconnection

@@ -48,12 +48,12 @@
 # A batch. The reference waits for replicas in a queue, so a send that needs none must be told apart before it enters.
 - file: reference-impl/broker/send/send-path.ts
   from: 'const roleRefusal = sent.waits ? this.#broker.role.refusal() : null;'
-  to: 'const roleRefusal = sent.waits ? planted.inSend(header.batch, () => this.#broker.role.refusal()) : null;'
+  to: 'const roleRefusal = sent.waits ? planted.inSend(header, () => this.#broker.role.refusal()) : null;'
 - file: reference-impl/broker/send/send-path.ts
   from: const needsMajority = this.#broker.role.majority !== null;
   to: |-
     const needsMajority = this.#broker.role.majority !== null;
-    noSlave ||= planted.inSend(header.batch, () => this.#broker.role.replicatedOffset === Infinity);
+    noSlave ||= planted.inSend(header, () => this.#broker.role.replicatedOffset === Infinity);
 
 # The size of the group, and failovers
 - file: reference-impl/broker/role/controlled.ts

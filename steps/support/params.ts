@@ -3,7 +3,7 @@ import { brokerIdRequests, shrinkRequestSenders } from '../../tools/lab/actions/
 import { awaitableEvents } from '../../tools/lab/actions/awaited-events.ts';
 import { operatorCommands } from '../../tools/lab/actions/operator-commands.ts';
 import { partitionShapes } from '../../tools/lab/actions/faults/partition.ts';
-import { directMessageKinds } from '../../tools/lab/actions/clients/direct-kinds.ts';
+
 import { pendingGivenSteps, pendingThenSteps } from '../../tools/lab/actions/clients/pending-messages.ts';
 import { registrationStages } from '../../tools/lab/actions/faults/registration.ts';
 import { recoveryVariants } from '../../tools/lab/actions/faults/recovery.ts';
@@ -27,6 +27,7 @@ import { upgradeActionPhrases } from '../../tools/lab/upgrade/scenarios/plan-phr
 import type { SiteShape } from '../../tools/lab/upgrade/scenarios/cluster-site.ts';
 import { stockClientNames } from '../../tools/lab/stock-clients/stock-client.ts';
 import { groupTopologies } from './groups.ts';
+import { directSendKinds } from '../../tools/lab/traffic/writes/writes.ts';
 
 /** Example values of each Cucumber parameter type, for the printed list of steps. */
 export const parameterExamples = new Map<string, readonly string[]>();
@@ -149,7 +150,7 @@ defineWords('recovery', {
   'goes on and loses no message': 'goes on',
   'finds the new master and loses no message': 'switches',
 });
-defineWords('messageKind', asWritten(Object.keys(directMessageKinds)));
+defineWords('messageKind', asWritten(directSendKinds));
 defineWords('sendEnd', {
   'is acknowledged': 'SEND_OK',
   'is refused': 'refused',

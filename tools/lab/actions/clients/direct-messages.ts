@@ -3,13 +3,7 @@ import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
 import { TOOLS_CONSUMER } from '../../../../reference-impl/client/pull.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
-import {
-  ConditionFailure,
-  Inconclusive,
-  ScenarioError,
-  Unsupported,
-  ignoreUnlessLabBug,
-} from '../../../base/errors.ts';
+import { ConditionFailure, Inconclusive, ScenarioError, Unsupported } from '../../../base/errors.ts';
 import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import { transactionCheckDelayMs } from '../../assertions/intervals.ts';
 import { groupEvidence, noLossAllowed, lossAllowedBySettings } from '../../assertions/messages/message-evidence.ts';
@@ -28,15 +22,18 @@ import { assertNoViolations } from '../../run/violations.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
-import { type DirectMessageKind, directMessageKinds, type DirectMessage, directSendRequest } from './direct-kinds.ts';
 import { levelDelayMs } from './level-delay.ts';
 import type { LossTolerance } from '../../judge/history/reading.ts';
 import { keyAndAlteration } from '../../traffic/deliveries.ts';
 import { DirectSender } from '../../trial/direct-sender.ts';
+import { type SendKindName, sendKinds } from '../../traffic/writes/writes.ts';
+import { type SendSpec, delayByLevel, delayByTimer } from '../../traffic/sender.ts';
+import { endTransaction } from '../../traffic/writes/commit.ts';
+import { messagesReading } from '../../judge/history/messages-reading.ts';
 
 export interface MessageBatch {
   readonly count: number;
-  readonly kind: DirectMessageKind;
+  readonly kind: SendKindName;
   /** The delay of timer messages. Default: 5 s. */
   readonly dueInMs?: number;
 }
@@ -46,12 +43,13 @@ export interface ExpectedOutcome {
   readonly code?: number;
 }
 
-type Acknowledged = DirectMessage & { readonly send: SendRow };
+interface DirectMessage {
+  readonly key: string;
+  readonly kind: SendKindName;
+  readonly dueMs: number | null;
+}
 
-const singleAndBatch: Readonly<Record<string, MessageBatch>> = {
-  'a single message': { count: 1, kind: 'ordinary' },
-  'a batch': { count: 3, kind: 'batch' },
-};
+type Acknowledged = DirectMessage & { readonly send: SendRow };
 
 function endText({ kind, code, remark }: SendOutcome): string {
   return `ended with ${kind}${code ? `, code ${code}` : ''}${remark ? `: ${remark}` : '.'}`;
@@ -92,33 +90,32 @@ export class DirectMessages implements MessageSource {
   }
 
   /**
-   * Sends single messages until one has the wanted outcome, and then does the same with batches. If the wanted outcome
-   * is `FLUSH_SLAVE_TIMEOUT`, an acknowledgement fails the step at once, because no delay can explain it.
+   * Sends a kind of message until one has the wanted outcome. If that is `FLUSH_SLAVE_TIMEOUT`, an acknowledgement
+   * fails the step at once, because no delay can explain it.
    */
-  async awaitOutcome(server: PlannedServer, wanted: ExpectedOutcome['kind']): Promise<void> {
-    for (const [what, batch] of Object.entries(singleAndBatch)) {
-      const send = async () => {
-        const outcome = await this.#sendOnce(server, await this.#prepare(server, batch));
-        if (outcome.kind === 'SEND_OK' && wanted === 'FLUSH_SLAVE_TIMEOUT')
-          throw new ConditionFailure(`${server.name} acknowledged ${what} without waiting for its slaves.`);
-        return outcome;
-      };
-      await until(
-        `${what} ends with ${wanted}`,
-        send,
-        ({ kind }) => kind === wanted,
-        { ...this.#trial.within('switch'), pollMs: 200, id: 'direct-outcome' },
-        (outcome) => `it ${endText(outcome)}`,
-      );
-    }
+  async awaitOutcome(server: PlannedServer, kind: SendKindName, wanted: ExpectedOutcome['kind']): Promise<void> {
+    const what = kind === 'batch' ? 'a batch' : kind === 'ordinary' ? 'a single message' : `a message (${kind})`;
+    const batch = { kind, count: kind === 'batch' ? 3 : 1, dueInMs: 1_000 };
+    const send = async () => {
+      const outcome = await this.#sendOnce(server, await this.#prepare(server, batch));
+      if (outcome.kind === 'SEND_OK' && wanted === 'FLUSH_SLAVE_TIMEOUT')
+        throw new ConditionFailure(`${server.name} acknowledged ${what} without waiting for its slaves.`);
+      return outcome;
+    };
+    await until(
+      `${what} ends with ${wanted}`,
+      send,
+      (outcome) => outcome.kind === wanted,
+      { ...this.#trial.within('switch'), pollMs: 200, id: 'direct-outcome' },
+      (outcome) => `it ${endText(outcome)}`,
+    );
   }
 
   async #sendOnce(server: PlannedServer, messages: readonly DirectMessage[]): Promise<SendOutcome> {
-    const { outcome, rows, end } = await this.#trial
-      .with(DirectSender)
-      .send(server, { topic: singleQueueTopic, queueId: 0 }, directSendRequest(messages));
-    // Send the commit, and ignore its failure: a broker that misses or rejects it checks the transaction later.
-    if (messages[0]!.kind === 'transactional') await end?.().catch(ignoreUnlessLabBug);
+    const queue = { topic: singleQueueTopic, queueId: 0 };
+    const sent = await this.#trial.with(DirectSender).send(server, queue, directSendRequest(messages));
+    const { outcome, rows, end } = sent;
+    if (end !== undefined && sendKinds[messages[0]!.kind].direct!.commits === 'at once') await endTransaction(sent);
     if (outcome.kind === 'SEND_OK') this.#record(messages, rows);
     return outcome;
   }
@@ -249,14 +246,11 @@ export class DirectMessages implements MessageSource {
       deadlineMs: deadline.deadlineMs + (hasTransactions ? checkMs : 0),
       pollMs: 500,
     };
-    const read = async () =>
-      ({
-        type: 'messages',
-        sends,
-        stored: (await Promise.all(servers.map((server) => this.#served(server, true)))).flat(),
-        group: groupEvidence(this.#trial, tolerance),
-        tolerates: ['unlisted-sends', 'repeats-after-faults'],
-      }) as const;
+    const read = async () => {
+      const stored = (await Promise.all(servers.map((server) => this.#served(server, true)))).flat();
+      const group = groupEvidence(this.#trial, tolerance);
+      return messagesReading({ sends }, { stored, group }, ['unlisted-sends', 'repeats-after-faults']);
+    };
     return await this.#trial.history.awaitMessages(`${servers[0]!.name} delivers the direct messages`, read, limit);
   }
 
@@ -270,10 +264,9 @@ export class DirectMessages implements MessageSource {
       throw new Unsupported(`${server.target.name} has no timer messages. Send a delayed one.`);
     if (count < 1) throw new ScenarioError('This step must send at least 1 message.');
     if (this.#sent === 0) await createSingleQueue(this.#trial);
-    const dueMs =
-      kind === 'timer' || kind === 'delayed'
-        ? Date.now() + (kind === 'timer' ? dueInMs : this.#delayMsAt(server))
-        : null;
+    const { hasTimer, delayLevel } = sendKinds[kind].direct!;
+    const delayMs = hasTimer ? dueInMs : delayLevel && levelDelayMs(this.#trial, server, delayLevel);
+    const dueMs = delayMs === undefined ? null : Date.now() + delayMs;
     this.#lastDueMs = dueMs ?? this.#lastDueMs;
     this.#latest = Array.from({ length: count }, () => ({ key: this.#nextKey(kind), kind, dueMs }));
     return this.#latest;
@@ -283,13 +276,9 @@ export class DirectMessages implements MessageSource {
    * Returns an unused message key. A message's tag is derived from its key, so for a tagged message, keys that give no
    * tag are skipped.
    */
-  #nextKey(kind: DirectMessageKind): string {
+  #nextKey(kind: SendKindName): string {
     const key = `direct-${this.#sent++}`;
     return kind === 'tagged' && tagForKey(key) === undefined ? this.#nextKey(kind) : key;
-  }
-
-  #delayMsAt(server: PlannedServer): number {
-    return levelDelayMs(this.#trial, server, Number(directMessageKinds.delayed.properties.DELAY));
   }
 
   async #keyAt(server: PlannedServer, offset: number): Promise<string> {
@@ -339,14 +328,23 @@ export class DirectMessages implements MessageSource {
   }
 }
 
-function sendOf({ kind, dueMs }: DirectMessage, row: SendAttempt): SendRow {
-  const { sentAs } = directMessageKinds[kind];
+/** Builds the request for one message, or for the messages of a batch. */
+function directSendRequest(messages: readonly DirectMessage[]): Omit<SendSpec, 'to'> {
+  const { kind, dueMs } = messages[0]!;
+  const { isBatch, properties, hasTimer, delayLevel, commits } = sendKinds[kind].direct!;
+  const hold = hasTimer ? delayByTimer(dueMs!) : delayLevel === undefined ? undefined : delayByLevel(delayLevel);
   return {
-    ...row,
-    kind: sentAs,
-    dueMs: dueMs ?? undefined,
-    ...(sentAs === 'transactional' && { decision: 'COMMIT_MESSAGE' }),
+    keys: messages.map(({ key }) => key),
+    isBatch,
+    bodyBytes: 100,
+    properties: hold?.properties ?? properties,
+    decision: commits && 'COMMIT_MESSAGE',
   };
+}
+
+function sendOf({ kind, dueMs }: DirectMessage, row: SendAttempt): SendRow {
+  const { judgedAs, direct } = sendKinds[kind];
+  return { ...row, kind: judgedAs, dueMs: dueMs ?? undefined, decision: direct!.commits && 'COMMIT_MESSAGE' };
 }
 
 function namesOf(messages: readonly DirectMessage[]): string {

@@ -1,5 +1,3 @@
-import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
-import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
 import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
@@ -14,6 +12,7 @@ import { noteAcknowledged } from '../../run/history-file.ts';
 import { levelDelayMs } from './level-delay.ts';
 import { keyAndAlteration, retryKeyOf } from '../../traffic/deliveries.ts';
 import { arrivalEvidence } from '../../judge/history/messages-reading.ts';
+import { sendMessageBack } from '../../traffic/writes/send-back.ts';
 
 const consumerGroup = 'GID_switchlab_sent_back';
 const retryTopic = `%RETRY%${consumerGroup}`;
@@ -43,14 +42,9 @@ export class SentBackMessages implements MessageSource {
     const message = (await this.#read(server, singleQueueTopic))[this.#consumed++];
     if (message === undefined) throw new ScenarioError(`${server.name} has no further direct message to send back.`);
     const failed = { consumerGroup, physicalOffset: message.physicalOffset, delayLevel: firstRetryLevel };
-    try {
-      await this.#trial.operator.sendBack(plannedAddress(server), failed);
-    } catch (thrown) {
-      const isTimeout = thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT';
-      if (isTimeout || thrown instanceof RefusedError) return;
-      throw thrown;
-    }
     const key = retryKeyOf(message);
+    const { outcome } = await sendMessageBack(this.#trial.operator, plannedAddress(server), { ...failed, key });
+    if (outcome !== 'SEND_OK') return;
     this.#accepted.push({ key });
     noteAcknowledged(this.#trial.options.evidenceFolder, key);
     this.hasUnchecked = true;

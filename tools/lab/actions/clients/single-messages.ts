@@ -16,6 +16,7 @@ import { type SendRequestResult, type DeliveryDelay, delayByLevel, delayByTimer 
 import type { ServingBroker } from '../../traffic/workload/served-queues.ts';
 import type { MessageFollowUp } from '../../judge/history/ledger.ts';
 import { keyAndAlteration } from '../../traffic/deliveries.ts';
+import { acknowledgePopped } from '../../traffic/writes/pop-acknowledgement.ts';
 
 /** Sends one message with delay level 2. No other traffic uses that level, so the broker has no offset for it yet. */
 export async function sendFirstDelayedMessage(options: PendingTrafficOptions): Promise<PendingTraffic> {
@@ -73,8 +74,8 @@ export async function startPopConsumerSkippingAck(
     received(keyAndAlteration(popped.message));
     note(given);
     if (given.key === forgotten && isFirst) return;
-    await operator.ack(address, request.consumerGroup, popped);
-    note({ ...given, what: 'acknowledged', atMs: Date.now() });
+    const row = await acknowledgePopped(operator, { ...request, address }, popped);
+    if (row.outcome === 'SEND_OK') note(row);
   }
 
   const has = (what: MessageFollowUp['what'], key: string) => () =>

@@ -4,7 +4,7 @@ import { fetchEpochHistories, logFolder } from '../../assertions/replication/rep
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { zeroLastProperties } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { taggedPropertyBytes } from '../clients/direct-kinds.ts';
+import { taggedPropertyBytes } from '../../traffic/writes/tagged.ts';
 import { isAlive } from './faults.ts';
 
 /**

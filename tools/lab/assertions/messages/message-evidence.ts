@@ -9,7 +9,7 @@ import { starvationMonitor } from '../../../base/waiting/starvation.ts';
 import type { GroupEvidence, LossTolerance } from '../../judge/history/reading.ts';
 import { groupDurabilitySettings } from './durability.ts';
 import type { Delivery, SendAttempt } from '../../judge/history/ledger.ts';
-import type { MessagesReading } from '../../judge/history/messages-reading.ts';
+import { type MessagesReading, messagesReading } from '../../judge/history/messages-reading.ts';
 import type { MasterReadResult } from './master-read.ts';
 
 export const lossAllowedBySettings: LossTolerance = { of: 'settings' };
@@ -44,19 +44,16 @@ export interface LedgerReading extends Omit<MessagesReading, 'atMs'> {
  */
 export function ledgerReading(trial: Trial, master: MasterReadResult, tolerance: LossTolerance): LedgerReading {
   const { cluster, isElected, replicas, traffic } = trial;
-  return {
-    type: 'messages',
-    sends: traffic.ledger.attempts,
-    deliveries: traffic.given,
+  const read = {
     stored: master.readable,
     standing: master.standing,
     logKeys: master.logKeys ?? undefined,
     givesOutSafely:
       isElected && replicas.every((server) => isSettingTrue(cluster.configOf(server).allAckInSyncStateSet)),
     group: groupEvidence(trial, tolerance),
-    wait: 'full',
-    tolerates: ['slow-queues'],
   };
+  const rows = { sends: traffic.ledger.attempts, deliveries: traffic.given };
+  return { ...messagesReading(rows, read, ['slow-queues']), wait: 'full' };
 }
 
 /**

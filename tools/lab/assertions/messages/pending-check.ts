@@ -9,7 +9,7 @@ import { newestMaster } from './master-read.ts';
 import { groupEvidence } from './message-evidence.ts';
 import { RevocableResponses } from './revocable-responses.ts';
 import { deliveryWithBornTime } from '../../traffic/deliveries.ts';
-import type { MessageRows } from '../../judge/history/messages-reading.ts';
+import { type MessageRows, messagesReading } from '../../judge/history/messages-reading.ts';
 import type { LossTolerance } from '../../judge/history/reading.ts';
 
 interface Waits {
@@ -34,13 +34,12 @@ export async function checkPendingTraffic(
   tolerance?: LossTolerance,
 ): Promise<Judgement & { readonly failure?: unknown }> {
   const { text, waitMs, quietMs, mayBeUnhealthy } = waits;
-  const read = async () => ({
-    type: 'messages' as const,
-    ...(await readTopic(trial, topic)),
-    ...rows,
-    group: groupEvidence(trial, tolerance ?? trial.with(RevocableResponses).tolerance),
-    transactionTimeOutMs: brokerIntervalMs(trial, 'transactionTimeOut'),
-  });
+  const transactionTimeOutMs = brokerIntervalMs(trial, 'transactionTimeOut');
+  const read = async () => {
+    const served = await readTopic(trial, topic);
+    const group = groupEvidence(trial, tolerance ?? trial.with(RevocableResponses).tolerance);
+    return messagesReading(rows, { ...served, group, transactionTimeOutMs }, []);
+  };
   const deadlineMs = waitMs + (mayBeUnhealthy ? waitMs : trial.options.profile.deadlines.switch);
   const poll = () => trial.history.poll(text, read, { deadlineMs });
   try {

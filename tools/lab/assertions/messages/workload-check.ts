@@ -19,7 +19,7 @@ import { DueMessageWatcher } from './written-deliveries.ts';
 import type { ServedQueue } from '../../judge/invariants/replica-differences.ts';
 import { isSafetyViolationOrLoss } from '../../judge/checks.ts';
 import type { Judgement } from '../../judge/account.ts';
-import type { MessagesReading } from '../../judge/history/messages-reading.ts';
+import { type MessagesReading, messagesReading } from '../../judge/history/messages-reading.ts';
 import type { LossTolerance } from '../../judge/history/reading.ts';
 
 type WorkloadReading = Omit<MessagesReading, 'atMs' | 'wait'> & { readonly sends: readonly SendAttempt[] };
@@ -194,26 +194,22 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
           ),
         ),
       );
-      return {
-        type: 'messages',
-        standing: 'confirmed',
-        // Always tolerate duplicates on upgraded stores, because the brokers that wrote them before the upgrade did not
-        // save all their progress.
-        tolerates: ['revoked-deliveries', this.earlierSends.length > 0 ? 'repeats' : 'repeats-after-faults'],
-        skipsReported: true,
-        sends,
+      const read = {
+        standing: 'confirmed' as const,
+        skipsReported: true as const,
         readMs,
         untilMs,
         deliveredUntilMs: untilMs === Infinity ? untilMs : undefined,
         consumedSinceMs: this.#startedMs,
         fields,
-        deliveries: workload.deliveries,
-        failed: [...workload.failed.values()],
         stored: queues.concat(...others).flatMap(({ messages }) => messages),
         expiredBelow: trial.with(LogExpiry).expiredBelow,
         truncated: trial.with(DueMessageWatcher).truncatedFor(trial.cluster.server(name)),
         group: groupEvidence(trial, tolerance),
       };
+      // The brokers that wrote a store before its upgrade did not save all their progress.
+      const repeats = this.earlierSends.length > 0 ? 'repeats' : 'repeats-after-faults';
+      return messagesReading({ ...workload.rows, sends }, read, ['revoked-deliveries', repeats]);
     };
   }
 }

@@ -2,7 +2,7 @@ import { existsSync, utimesSync } from 'node:fs';
 import { segmentFiles } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { logFolder } from './replica-logs.ts';
-import { longTimerIntervalMs } from '../../traffic/workload/messages/timer.ts';
+import { longTimerIntervalMs } from '../../traffic/writes/timer.ts';
 
 /** A value of `deleteWhen` with which brokers delete expired files at any time of day. */
 export const deleteWhenEveryHour = Array.from({ length: 24 }, (_, hour) => String(hour).padStart(2, '0')).join(';');

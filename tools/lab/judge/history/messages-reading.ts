@@ -149,16 +149,24 @@ export function isAnomalyTolerated(messages: Pick<MessageRows, 'tolerates'>, wha
   return messages.tolerates?.includes(what) === true;
 }
 
+/** What a traffic's clients have recorded. Each traffic supplies all of its rows, so that no check can omit any. */
+export type ClientRows = Pick<MessagesReading, 'sends' | 'deliveries' | 'followUps' | 'failed'>;
+
+/** Builds a reading of messages. The types require the parts without which a check would silently find nothing. */
+export function messagesReading<Clients extends ClientRows, Read extends Pick<MessagesReading, 'stored'>>(
+  clients: Clients,
+  read: Read & Partial<Omit<MessagesReading, keyof ClientRows | 'type' | 'atMs' | 'wait' | 'tolerates'>>,
+  tolerates: readonly ToleratedAnomaly[],
+) {
+  return { type: 'messages' as const, ...clients, ...read, tolerates };
+}
+
 /**
  * Builds the evidence for a check that some sent messages arrived, in a topic or log that may also contain other
  * messages.
  * @param kind if given, replaces the kind of each send
  */
 export function arrivalEvidence(sends: readonly SendRow[], stored: MessagesReading['stored'], kind?: SendKind) {
-  return {
-    type: 'messages',
-    sends: kind === undefined ? sends : sends.map((send): SendRow => ({ ...send, kind })),
-    stored,
-    tolerates: ['unlisted-sends'],
-  } as const;
+  const rows = kind === undefined ? sends : sends.map((send): SendRow => ({ ...send, kind }));
+  return messagesReading({ sends: rows }, { stored }, ['unlisted-sends']);
 }

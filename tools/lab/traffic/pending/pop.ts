@@ -7,6 +7,7 @@ import { keyAndAlteration } from '../deliveries.ts';
 import { popFromEachMaster } from '../pop-consumer.ts';
 import type { ServingBroker } from '../workload/served-queues.ts';
 import type { MessageFollowUp } from '../../judge/history/ledger.ts';
+import { acknowledgePopped } from '../writes/pop-acknowledgement.ts';
 
 const invisibleMs = 2_000;
 /**
@@ -44,10 +45,9 @@ export function startBackgroundPop(options: PendingTrafficOptions): PendingTraff
       });
       return;
     }
-    const isAnswered = await operator.ack(address, consumerGroup, popped).then(() => true, ignoreUnlessLabBug);
-    // Without a response, the message may or may not be redelivered, so the ack is recorded as too late.
-    note({ what: 'acknowledged', ...seen, ...(isAnswered ? {} : { untilMs: 0 }), address, atMs: Date.now() });
-    if (isAnswered) keep((master) => operator.ack(master, consumerGroup, popped));
+    const row = await acknowledgePopped(operator, { address, consumerGroup }, popped);
+    note(row);
+    if (row.outcome === 'SEND_OK') keep((master) => operator.ack(master, consumerGroup, popped));
   }
 
   const request = { consumerGroup, topic, maxMsgNums: 8, invisibleTime: invisibleMs, pollTime: 500 };

@@ -3,6 +3,8 @@ import type { StoredMessage } from '../../../../reference-impl/message/types.ts'
 import { detectAlteration, messageLedgerKey } from '../../judge/history/contents.ts';
 import { type PendingTraffic, createPendingClients, type PendingTrafficOptions } from './pending-traffic.ts';
 import { followQueues } from '../queue-follower.ts';
+import { NotYet } from '../../../base/errors.ts';
+import { sendMessageBack } from '../writes/send-back.ts';
 
 /** The first level of `messageDelayLevel`. */
 const level = { delayLevel: 1, delayMs: 1_000 };
@@ -43,7 +45,8 @@ export function startBackgroundRetries(options: PendingTrafficOptions): PendingT
     // Record this first, because the broker may process the request even if its response is lost.
     note({ what: 'failed', key, times: times + 1, delayMs: level.delayMs, atMs: Date.now() });
     const request = { consumerGroup, physicalOffset, delayLevel: level.delayLevel };
-    await operator.sendBack(address, request);
+    const { remark } = await sendMessageBack(operator, address, { ...request, key });
+    if (remark !== undefined) throw new NotYet(remark);
     keep((master) => operator.sendBack(master, request));
   }
 

@@ -1,8 +1,6 @@
-import { errorText } from '../../../../reference-impl/base/errors.ts';
-import { refusalCode } from '../../../../reference-impl/client/refused.ts';
-import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
 import { type PendingTraffic, createPendingClients, type PendingTrafficOptions } from './pending-traffic.ts';
-import { delayByLevel, delayByTimer, delayLevelsMs } from '../sender.ts';
+import { delayByLevel, delayByTimer, delayLevelsMs, type SendRequestResult } from '../sender.ts';
+import { recallMessage } from '../writes/recall.ts';
 
 export interface BackgroundTimers extends PendingTraffic {
   /** Whether send responses include a recall handle, as they do in 5.3.2 and later. */
@@ -27,23 +25,20 @@ export function startBackgroundTimers(options: PendingTrafficOptions, longestMs 
   async function sendOne(): Promise<void> {
     const { dueMs, properties } = delayByTimer(Date.now() + delays.least + random.int(longestMs - delays.least));
     const isUnwanted = random.int(4) === 0;
-    const { key, outcome } = await send({ kind: 'timer', dueMs }, properties);
-    if (isUnwanted && dueMs - Date.now() > recallLeadMinMs) await recall(key, dueMs, outcome);
+    const sent = await send({ kind: 'timer', dueMs }, properties);
+    if (isUnwanted && dueMs - Date.now() > recallLeadMinMs) await recall(sent, dueMs);
   }
 
-  async function recall(key: string, dueMs: number, { address, recallHandle }: SendOutcome): Promise<void> {
-    if (address === null || recallHandle === undefined) return;
+  async function recall(sent: SendRequestResult, dueMs: number): Promise<void> {
+    const { recallHandle } = sent.outcome;
+    if (recallHandle === undefined) return;
     recalls.areRecallable = true;
-    try {
-      await operator.recall(address, topic, recallHandle);
-      keep((master) => operator.recall(master, topic, recallHandle));
-      // A recall that arrives just before the message is due may be too late.
-      const isInTime = dueMs - Date.now() > recallLeadMinMs / 2;
-      note({ what: 'recalled', key, outcome: isInTime ? 'SEND_OK' : 'unknown', address, atMs: Date.now() });
-    } catch (thrown) {
-      recalls.lastFailure = errorText(thrown);
-      if (refusalCode(thrown) === null) note({ what: 'recalled', key, outcome: 'unknown', atMs: Date.now() });
-    }
+    const row = await recallMessage(operator, sent);
+    recalls.lastFailure = row.remark ?? recalls.lastFailure;
+    if (row.outcome === 'SEND_OK') keep((master) => operator.recall(master, topic, recallHandle));
+    // A recall that arrives just before the message is due may be too late.
+    const isInTime = dueMs - row.atMs > recallLeadMinMs / 2;
+    if (row.outcome !== 'refused') note(isInTime ? row : { ...row, outcome: 'unknown' });
   }
 
   return Object.assign(recalls, begin(sendOne));

@@ -1,5 +1,5 @@
-import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { type PendingTraffic, createPendingClients, type PendingTrafficOptions } from './pending-traffic.ts';
+import { endTransaction } from '../writes/commit.ts';
 
 /**
  * Sends transactional messages, also during faults. Half of the transactions end immediately, and the rest when a
@@ -11,14 +11,10 @@ export function startBackgroundTransactions(options: PendingTrafficOptions): Pen
   return begin(async () => {
     const decision = random.int(2) === 0 ? 'COMMIT_MESSAGE' : 'ROLLBACK_MESSAGE';
     const endsAtOnce = random.int(2) === 0;
-    const { key, end } = await send({ kind: 'transactional', decision });
-    if (!endsAtOnce || end === undefined) return;
-    // If the broker misses or rejects this request, it checks the transaction later.
-    const outcome = await end().then(
-      () => 'SEND_OK' as const,
-      (thrown: unknown) => (refusalCode(thrown) === null ? 'unknown' : 'refused'),
-    );
-    if (outcome === 'SEND_OK') keep(end);
-    if (outcome !== 'refused') note({ what: 'ended', key, outcome, atMs: Date.now() });
+    const half = await send({ kind: 'transactional', decision });
+    if (!endsAtOnce || half.end === undefined) return;
+    const row = await endTransaction(half);
+    if (row.outcome === 'SEND_OK') keep(half.end);
+    if (row.outcome !== 'refused') note(row);
   });
 }

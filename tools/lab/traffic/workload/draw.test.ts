@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { seededRandom } from '../../../../reference-impl/base/random.ts';
 import { chooseRandomSend, inRandomOrder, chooseKindsForTick } from './draw.ts';
 import { type MessageKind, messageKinds } from './kinds.ts';
-import { longTimerIntervalMs } from './messages/timer.ts';
+import { longTimerIntervalMs } from '../writes/timer.ts';
 
 const kinds = Object.keys(messageKinds) as MessageKind[];
 

@@ -1,7 +1,7 @@
 // The random choices of the production workload, which are the same on real and on simulated clusters.
 import type { Random } from '../../../../reference-impl/base/random.ts';
 import { type MessageKind, messageKinds } from './kinds.ts';
-import type { DrawnSend } from './messages/message.ts';
+import type { DrawnSend } from '../writes/send-kind.ts';
 
 export function chooseRandomSend(kind: MessageKind, random: Random, nowMs: number, isBrief = false): DrawnSend {
   return messageKinds[kind].draw?.(random, nowMs, isBrief) ?? { count: 1 };

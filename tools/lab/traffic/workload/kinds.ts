@@ -4,32 +4,31 @@ import type { Release } from '../../../../reference-impl/base/release.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
 import { consumerGroupName } from '../background-consumer.ts';
-import { batch } from './messages/batch.ts';
-import { delayed } from './messages/delayed.ts';
-import { ordered } from './messages/ordered.ts';
-import { ordinary } from './messages/ordinary.ts';
-import { pop } from './messages/pop.ts';
-import { quiet } from './messages/quiet.ts';
-import { timer } from './messages/timer.ts';
-import { transactional } from './messages/transactional.ts';
-import type { WorkloadMessage } from './messages/message.ts';
+import type { WorkloadMessage } from '../writes/send-kind.ts';
+import { type SendKindName, sendKinds } from '../writes/writes.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 
-/** Random choices follow this order, so add a kind at the end. */
-const table = { ordinary, batch, ordered, quiet, delayed, timer, transactional, pop };
-
-export type MessageKind = keyof typeof table;
-export const messageKinds: Readonly<Record<MessageKind, WorkloadMessage>> = table;
-const allKinds = Object.keys(table) as MessageKind[];
+export type MessageKind = {
+  [Name in SendKindName]: (typeof sendKinds)[Name] extends WorkloadMessage ? Name : never;
+}[SendKindName];
+export const messageKinds = Object.fromEntries(
+  Object.entries(sendKinds).filter(([, kind]) => 'topic' in kind),
+) as Readonly<Record<MessageKind, WorkloadMessage>>;
+const allKinds = Object.keys(messageKinds) as MessageKind[];
 
 /** A part of the workload that a user can leave out. */
 export type WorkloadPart = MessageKind | 'typed-topics';
 export const workloadParts: readonly WorkloadPart[] = [...allKinds, 'typed-topics'];
 
 /** The workload parts that depend on clocks: if a clock jumps, their messages arrive early or late. */
-export const clockDependentParts: readonly WorkloadPart[] = allKinds.filter((kind) => table[kind].dependsOnClock);
+export const clockDependentParts: readonly WorkloadPart[] = allKinds.filter(
+  (kind) => messageKinds[kind].dependsOnClock,
+);
 
-const since5: readonly WorkloadPart[] = [...allKinds.filter((kind) => table[kind].needsRelease5), 'typed-topics'];
+const since5: readonly WorkloadPart[] = [
+  ...allKinds.filter((kind) => messageKinds[kind].needsRelease5),
+  'typed-topics',
+];
 
 export function workloadPartsForRelease(release: Release, without: readonly WorkloadPart[] = []): WorkloadPart[] {
   return workloadParts.filter((part) => !without.includes(part) && (release === 'new' || !since5.includes(part)));

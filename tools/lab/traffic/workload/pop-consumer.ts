@@ -6,6 +6,7 @@ import { consumerGroupFor, messageKinds } from './kinds.ts';
 import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.ts';
 import { popFromEachMaster } from '../pop-consumer.ts';
 import type { ServingBroker } from './served-queues.ts';
+import { acknowledgePopped } from '../writes/pop-acknowledgement.ts';
 
 const { topic } = messageKinds.pop;
 const consumerGroup = consumerGroupFor('pop');
@@ -24,7 +25,7 @@ export function startPopConsumer(operator: Operator, ledger: Ledger): Background
     const { message } = popped;
     if (message.reconsumeTimes === 0 && message.queueOffset % failsEvery === failsEvery - 1) return;
     ledger.delivered({ ...deliveryOf(message, { ...from, consumer: 'pop' }), topic });
-    await operator.ack(from.address, consumerGroup, popped);
+    await acknowledgePopped(operator, { ...from, consumerGroup }, popped);
   };
   return startLoop(pauseMs, (pause) => popFromEachMaster(operator, request, consume).then(pause));
 }

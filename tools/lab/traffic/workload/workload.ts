@@ -16,7 +16,9 @@ import { Sender } from '../sender.ts';
 import { kindsForBurst, chooseRandomSend, inRandomOrder, chooseKindsForTick } from './draw.ts';
 import type { TrafficActivity } from '../activity.ts';
 import { createWorkloadTopics, type WorkloadTopicOptions } from './topics.ts';
-import type { DrawnSend } from './messages/message.ts';
+import type { DrawnSend } from '../writes/send-kind.ts';
+import type { ClientRows } from '../../judge/history/messages-reading.ts';
+import { endTransaction } from '../writes/commit.ts';
 
 export interface WorkloadOptions extends WorkloadTopicOptions {
   readonly client: BaseClientOptions;
@@ -97,6 +99,10 @@ export class Workload implements AsyncDisposable {
 
   get deliveries(): readonly Delivery[] {
     return this.ledger.deliveries;
+  }
+
+  get rows(): ClientRows & { readonly sends: readonly SendAttempt[] } {
+    return { sends: [...this.sends], deliveries: this.deliveries, failed: [...this.failed.values()] };
   }
 
   get activity(): TrafficActivity {
@@ -231,7 +237,7 @@ export class Workload implements AsyncDisposable {
     const { count, bodyBytes, hold, decision, awaitsCheck } = drawn;
     const keys = this.nextKeys(kind, count);
     const { dueMs, properties } = hold ?? {};
-    const { rows, end } = await this.#sender.send({
+    const sent = await this.#sender.send({
       to: queues[this.random.int(queues.length)]!,
       keys,
       isBatch: count > 1,
@@ -239,8 +245,8 @@ export class Workload implements AsyncDisposable {
       properties,
       decision,
     });
-    for (const row of rows)
+    for (const row of sent.rows)
       this.ledger.attempted(Object.assign(row, { kind: messageKinds[kind].judgedAs, dueMs, decision }));
-    if (end !== undefined && !awaitsCheck) end().catch(() => undefined);
+    if (sent.end !== undefined && !awaitsCheck) void endTransaction(sent);
   }
 }

@@ -12,6 +12,7 @@ import type { HistoryRecorder } from '../../run/history-recorder.ts';
 import { startBackgroundDelays } from '../../traffic/pending/timers.ts';
 import { delayLevelsMs } from '../../traffic/sender.ts';
 import type { PendingTraffic } from '../../traffic/pending/pending-traffic.ts';
+import { messagesReading } from '../../judge/history/messages-reading.ts';
 
 const perSecond = 10;
 
@@ -115,13 +116,7 @@ export class DelayedLoad implements AsyncDisposable {
     const arrival = (sends: readonly SendRow[], readStored: typeof read) =>
       history.awaitMessages(
         'the delayed messages and retries have arrived',
-        async () => ({
-          type: 'messages',
-          sends,
-          stored: await readStored(),
-          group,
-          tolerates: ['unlisted-sends', 'repeats'],
-        }),
+        async () => messagesReading({ sends }, { stored: await readStored(), group }, ['unlisted-sends', 'repeats']),
         { deadlineMs: longestMs + redeliveryDeadlineMs },
       );
     const violations = [

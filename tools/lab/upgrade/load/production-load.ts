@@ -12,7 +12,7 @@ import type { Site } from '../site.ts';
 import type { LoadConsumer } from './load.ts';
 import { isLoss } from '../../judge/checks.ts';
 import type { HistoryRecorder } from '../../run/history-recorder.ts';
-import type { MessagesReading } from '../../judge/history/messages-reading.ts';
+import { type MessagesReading, messagesReading } from '../../judge/history/messages-reading.ts';
 
 export interface ProductionLoadOptions {
   readonly site: Site;
@@ -127,7 +127,7 @@ export class ProductionLoad implements AsyncDisposable {
 
   async #read(groups: readonly string[]): Promise<Omit<MessagesReading, 'atMs' | 'wait'>> {
     const { site, plan } = this.#options;
-    const { sends, deliveries, topics } = this.workload;
+    const { rows, topics } = this.workload;
     const readMs = Date.now();
     const queuesOf = async (brokerName: string) =>
       await readQueues(
@@ -136,17 +136,9 @@ export class ProductionLoad implements AsyncDisposable {
         topics,
       );
     const stored = (await Promise.all(groups.map(queuesOf))).flat().flatMap(({ messages }) => messages);
-    return {
-      type: 'messages',
-      sends,
-      deliveries,
-      stored,
-      standing: 'confirmed',
-      readMs,
-      untilMs: Infinity,
-      deliveredUntilMs: Infinity,
-      // Tolerate revoked and repeated deliveries, because every plan restarts the brokers.
-      tolerates: ['revoked-deliveries', 'repeats', ...(drainsStores(plan) ? ['drained-stores' as const] : [])],
-    };
+    const read = { stored, standing: 'confirmed', readMs, untilMs: Infinity, deliveredUntilMs: Infinity } as const;
+    const drained = drainsStores(plan) ? (['drained-stores'] as const) : [];
+    // Every plan restarts the brokers, which revokes and repeats deliveries.
+    return messagesReading(rows, read, ['revoked-deliveries', 'repeats', ...drained]);
   }
 }

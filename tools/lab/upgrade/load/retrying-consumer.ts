@@ -1,6 +1,6 @@
 import { createOperator, type Operator, type BaseClientOptions } from '../../../../reference-impl/client/operator.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
-import { ignoreUnlessLabBug, NotYet } from '../../../base/errors.ts';
+import { NotYet } from '../../../base/errors.ts';
 import { messageLedgerKey } from '../../judge/history/contents.ts';
 import type { BackgroundLoop } from '../../traffic/loops.ts';
 import { delayedConsumers, delayedTopic, retryingGroup } from './load-topic.ts';
@@ -8,6 +8,8 @@ import { keyAndAlteration, retryKeyOf } from '../../traffic/deliveries.ts';
 import { followQueues } from '../../traffic/queue-follower.ts';
 import type { ServingBroker } from '../../traffic/workload/served-queues.ts';
 import type { ServedMessage } from '../../judge/history/ledger.ts';
+import type { FollowUpRow } from '../../traffic/writes/follow-up.ts';
+import { sendMessageBack } from '../../traffic/writes/send-back.ts';
 
 const pauseMs = 250;
 /**
@@ -21,7 +23,7 @@ export class RetryingConsumer implements AsyncDisposable {
   /** The messages and the retries that were received, by key. */
   readonly received = new Map<string, ServedMessage>();
   /** The retries that brokers have accepted. */
-  readonly retries: { readonly key: string; readonly address: string; readonly acceptedMs: number }[] = [];
+  readonly retries: FollowUpRow[] = [];
   /** While true, the consumer sends some messages back for a retry. */
   fails = false;
   /** While true, the consumer leaves new messages unread. */
@@ -63,14 +65,9 @@ export class RetryingConsumer implements AsyncDisposable {
       physicalOffset: message.physicalOffset,
       delayLevel: this.#delayLevel,
     };
-    await this.#operator.sendBack(address, failed).then(
-      () => {
-        this.retries.push({ key: retryKeyOf(message), address, acceptedMs: Date.now() });
-        this.#retryKeys.set(key, retryKeyOf(message));
-      },
-      // Ignore a refusal: a broker that refuses writes refuses retries too. Apache's consumers then keep the message
-      // themselves.
-      ignoreUnlessLabBug,
-    );
+    const row = await sendMessageBack(this.#operator, address, { ...failed, key: retryKeyOf(message) });
+    if (row.outcome !== 'SEND_OK') return;
+    this.retries.push(row);
+    this.#retryKeys.set(key, row.key);
   }
 }

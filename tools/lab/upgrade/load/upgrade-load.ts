@@ -36,7 +36,7 @@ import { HistoryRecorder } from '../../run/history-recorder.ts';
 import { keysInEveryLog, keysStoredBy } from '../stores/stored-keys.ts';
 import type { MessageCheck } from './message-check.ts';
 import { noProgressTimeoutMs, awaitDispatched, messagesOfMaster } from './master-reads.ts';
-import { arrivalEvidence } from '../../judge/history/messages-reading.ts';
+import { arrivalEvidence, messagesReading } from '../../judge/history/messages-reading.ts';
 import { withoutOffsets } from '../../judge/history/rows.ts';
 import type { SharedClients } from '../../trial/trial.ts';
 import { roleModeOf } from '../../cluster/cluster-server.ts';
@@ -201,18 +201,9 @@ export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
     });
     const group = this.#group;
     const unserved = unreadableAcknowledgedSends(attempts, whole);
-    const reading = {
-      type: 'messages',
-      sends: attempts,
-      stored: whole,
-      deliveries,
-      replicas,
-      logKeys: keysInEveryLog(site, unserved),
-      sacrificed,
-      group,
-      wait: 'full',
-      tolerates: ['revoked-deliveries', 'slow-queues'],
-    } as const;
+    const read = { stored: whole, replicas, logKeys: keysInEveryLog(site, unserved), sacrificed, group };
+    const tolerated = ['revoked-deliveries', 'slow-queues'] as const;
+    const reading = { ...messagesReading({ sends: attempts, deliveries }, read, tolerated), wait: 'full' } as const;
     // A scenario that loses messages on purpose expects certain violations and classifies them itself. Its history
     // therefore gets the stored messages without their positions, and no deliveries or replicas.
     const judged = this.history.record(

@@ -2,6 +2,8 @@
 import { z } from 'zod';
 import { textSchema } from '../../../base/input/settings-file.ts';
 import type { WrongSetting } from './wrong-setting.ts';
+import { directSendKinds, sendKinds } from '../../../lab/traffic/writes/writes.ts';
+import { isHeldBackMessage } from '../../../lab/judge/history/rows.ts';
 
 export const guideSettingSchema = z.strictObject({
   statement: textSchema,
@@ -37,6 +39,11 @@ const reasons = {
   notReadBySends: 'No send reads this setting, so nothing changes for a batch.',
   oneMillisecond: 'One millisecond is less than the scheduling error of a timer.',
 };
+
+/** The kinds of send that a broker stores under a topic of its own, by another path than a plain message. */
+const heldBackKinds = directSendKinds.filter(
+  (name) => name === sendKinds[name].judgedAs && isHeldBackMessage({ key: '', kind: name }),
+);
 
 export function violationsOfSetting(key: string, setting: GuideSetting): GeneratedViolation[] {
   const kinds = [...wrongValues(key, setting), ...wrongNumbers(setting), ...lapses(setting)];
@@ -90,6 +97,11 @@ function lapses({ ignored, read }: GuideSetting): Kind[] {
       expression: ignoredIf('isBatch'),
       unobservable: read === 'by sends' ? undefined : reasons.notReadBySends,
     },
+    ...(read === 'by sends' ? heldBackKinds : []).map((kind) => ({
+      name: `not-for-${kind}`,
+      harm: `does not hold for ${kind} messages`,
+      expression: ignoredIf(`sent === '${kind}'`),
+    })),
     {
       name: 'forgotten-after-reconnection',
       harm: 'is forgotten after a reconnection',

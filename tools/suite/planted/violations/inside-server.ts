@@ -12,6 +12,8 @@ type WrongValue = (value: unknown, config: Config) => unknown;
  */
 const startMarker = 'started-before';
 
+const heldBackBy = { delayed: 'DELAY', timer: 'TIMER_DELIVER_MS', transactional: 'TRAN_MSG' };
+
 const wrong = JSON.parse(process.env[wrongSettingEnvVariable] ?? 'null') as WrongSetting | null;
 
 /** The state of this server process that the conditions of violations can test. */
@@ -25,6 +27,8 @@ class Planted {
   hasFailedOver = false;
   hasThreeReplicas = false;
   isBatch = false;
+  /** The kind of the message about which the server is deciding, if it holds that message back. */
+  sent: string | undefined;
   readonly #connections = new Map<string, object>();
   readonly #inEffect = new WeakMap<Config, Config>();
 
@@ -41,11 +45,16 @@ class Planted {
     this.#connections.set(peer, connection);
   }
 
-  /** Calls `decide`, a decision about one send, with `isBatch` set for that send. */
-  inSend<T>(isBatch: boolean, decide: () => T): T {
-    this.isBatch = isBatch;
+  /** Calls `decide`, a decision about one send, with `isBatch` and `sent` set for that send. */
+  inSend<T>(
+    { batch, properties }: { readonly batch: boolean; readonly properties: string | null },
+    decide: () => T,
+  ): T {
+    this.isBatch = batch;
+    this.sent = Object.entries(heldBackBy).find(([, name]) => properties?.includes(`${name}\u0001`))?.[0];
     const decision = decide();
     this.isBatch = false;
+    this.sent = undefined;
     return decision;
   }
 

@@ -1,7 +1,8 @@
-import type { WorkloadMessage } from './message.ts';
+import type { WorkloadMessage } from './send-kind.ts';
 
 export const batch: WorkloadMessage = {
   judgedAs: 'batch',
+  direct: { isBatch: true },
   topic: 'WorkloadBatch',
   queues: 1,
   type: 'NORMAL',

@@ -1,7 +1,8 @@
-import type { WorkloadMessage } from './message.ts';
+import type { WorkloadMessage } from './send-kind.ts';
 
 export const ordered: WorkloadMessage = {
   judgedAs: 'ordered',
+  direct: { properties: { __SHARDINGKEY: 'direct' } },
   topic: 'WorkloadOrdered',
   queues: 1,
   type: 'FIFO',

@@ -1,6 +1,6 @@
-import { isSettingTrue } from '../../../../base/input/settings-file.ts';
-import { delayByTimer } from '../../sender.ts';
-import type { WorkloadMessage } from './message.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
+import { delayByTimer } from '../sender.ts';
+import type { WorkloadMessage } from './send-kind.ts';
 
 const shortTimerMs = { least: 500, more: 3_000 };
 /**
@@ -11,6 +11,7 @@ export const longTimerIntervalMs = 20_000;
 
 export const timer: WorkloadMessage = {
   judgedAs: 'timer',
+  direct: { hasTimer: true },
   topic: 'WorkloadTimer',
   queues: 1,
   type: 'DELAY',

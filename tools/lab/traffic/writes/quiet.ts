@@ -1,4 +1,4 @@
-import type { WorkloadMessage } from './message.ts';
+import type { WorkloadMessage } from './send-kind.ts';
 
 /**
  * Queues that get almost no messages between bursts. A wrong entry stays visible in them, whereas in a busy queue new

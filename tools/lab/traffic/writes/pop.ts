@@ -1,5 +1,5 @@
 import { timer } from './timer.ts';
-import type { WorkloadMessage } from './message.ts';
+import type { WorkloadMessage } from './send-kind.ts';
 
 /** Ordinary messages for a POP consumer. All other kinds have pull consumers. */
 export const pop: WorkloadMessage = {

@@ -1,8 +1,9 @@
-import { isSettingTrue } from '../../../../base/input/settings-file.ts';
-import type { WorkloadMessage } from './message.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
+import type { WorkloadMessage } from './send-kind.ts';
 
 export const transactional: WorkloadMessage = {
   judgedAs: 'transactional',
+  direct: { commits: 'at once' },
   topic: 'WorkloadTransactional',
   queues: 1,
   type: 'TRANSACTION',

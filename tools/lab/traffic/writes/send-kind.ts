@@ -1,19 +1,34 @@
-import type { Random } from '../../../../../reference-impl/base/random.ts';
-import type { Settings } from '../../../../base/input/settings-file.ts';
-import type { SendKind, TransactionDecision } from '../../../judge/history/ledger.ts';
-import type { DeliveryDelay } from '../../sender.ts';
+import type { Random } from '../../../../reference-impl/base/random.ts';
+import type { SendKind, TransactionDecision } from '../../judge/history/ledger.ts';
+import type { DeliveryDelay } from '../sender.ts';
+import type { WriteKind } from './write-kind.ts';
 
-/** A kind of message in the production workload. It has a topic and a consumer group of its own. */
-export interface WorkloadMessage {
+/** A kind of send. */
+export interface SentMessage extends WriteKind {
   /** What the judge requires of these messages. Each send's row records it. */
   readonly judgedAs: SendKind;
+  /** How a step sends it to a named broker. Without this, no step can. */
+  readonly direct?: DirectSend;
+}
+
+export interface DirectSend {
+  readonly properties?: Readonly<Record<string, string>>;
+  readonly isBatch?: true;
+  readonly delayLevel?: number;
+  /** True if the step chooses when the message is due. */
+  readonly hasTimer?: true;
+  /** When a transaction is committed: right after the send, or only when a broker checks it. */
+  readonly commits?: 'at once' | 'when asked';
+}
+
+/** A kind of send that the production workload includes, with a topic and a consumer group of its own. */
+export interface WorkloadMessage extends SentMessage {
   readonly topic: string;
   readonly queues: number;
   /** The topic's `message.type` attribute. */
   readonly type: 'NORMAL' | 'FIFO' | 'DELAY' | 'TRANSACTION';
   /** Send requests per second, outside of bursts. */
   readonly perSecond: number;
-  readonly needsRelease5?: true;
   /** True if the messages arrive early or late when a clock jumps. */
   readonly dependsOnClock?: true;
   /** True if a message is not sent while the previous one still awaits its response. */
@@ -23,8 +38,6 @@ export interface WorkloadMessage {
    * @param isBrief if true, it must choose nothing that a check would have to wait long for
    */
   draw?(random: Random, nowMs: number, isBrief: boolean): DrawnSend;
-  /** Returns the broker's setting, as `key=value`, with which these messages cannot be used. */
-  unusableWith?(broker: Settings): string | undefined;
 }
 
 export interface DrawnSend {

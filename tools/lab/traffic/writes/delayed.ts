@@ -1,8 +1,9 @@
-import { delayByLevel, delayLevelsMs } from '../../sender.ts';
-import type { WorkloadMessage } from './message.ts';
+import { delayByLevel, delayLevelsMs } from '../sender.ts';
+import type { WorkloadMessage } from './send-kind.ts';
 
 export const delayed: WorkloadMessage = {
   judgedAs: 'delayed',
+  direct: { delayLevel: 2 },
   topic: 'WorkloadDelayed',
   queues: 1,
   type: 'DELAY',

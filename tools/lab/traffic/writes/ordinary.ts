@@ -1,7 +1,8 @@
-import type { WorkloadMessage } from './message.ts';
+import type { WorkloadMessage } from './send-kind.ts';
 
 export const ordinary: WorkloadMessage = {
   judgedAs: 'ordinary',
+  direct: {},
   topic: 'WorkloadOrdinary',
   queues: 2,
   type: 'NORMAL',
