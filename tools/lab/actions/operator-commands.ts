@@ -4,6 +4,7 @@ import { switchGroupToPop } from '../assertions/metadata/request-mode.ts';
 import { failoverModes, prerequisites, type StepTraits } from '../settings/step-traits.ts';
 import type { Trial } from '../trial/trial.ts';
 import { setTopicPermission, wipeWritePermission } from './operator.ts';
+import { deleteConsumerGroup, recreateTopic, resetOffsets, scaleWriteQueues } from './traffic-changes.ts';
 
 export interface OperatorCommand {
   carryOut(trial: Trial): Promise<void>;
@@ -12,11 +13,27 @@ export interface OperatorCommand {
 
 const afterTraffic: StepTraits = { needs: [prerequisites.traffic] };
 
+const recreates: StepTraits = { ...afterTraffic, gives: [prerequisites.producing] };
+
+/** The commands that change the traffic's own topic or consumer group. A search may give them between any faults. */
+export const trafficChanges: Readonly<Record<string, OperatorCommand>> = {
+  'deletes the topic and creates it again': { carryOut: (trial) => recreateTopic(trial), traits: recreates },
+  'doubles the queues of the topic': { carryOut: (trial) => scaleWriteQueues(trial, 2), traits: afterTraffic },
+  'halves the write queues of the topic': { carryOut: (trial) => scaleWriteQueues(trial, 0.5), traits: afterTraffic },
+  "deletes the consumer's group": { carryOut: deleteConsumerGroup, traits: afterTraffic },
+  "resets the consumer's offsets": { carryOut: resetOffsets, traits: afterTraffic },
+};
+
 /** The operator commands that name no server, by their phrase in the step "an operator {order}". */
 export const operatorCommands: Readonly<Record<string, OperatorCommand>> = {
   'sets a consumer group back': {
     carryOut: (trial) => trial.with(OffsetReset).reset(),
     traits: { ...afterTraffic, modes: failoverModes },
+  },
+  ...trafficChanges,
+  'deletes the topic on every replica and creates it again': {
+    carryOut: (trial) => recreateTopic(trial, true),
+    traits: recreates,
   },
   'switches a consumer group to POP': { carryOut: switchGroupToPop, traits: { ...afterTraffic, needsRelease5: true } },
   'forbids a consumer group to read': { carryOut: forbidGroupToRead, traits: { ...afterTraffic, needsRelease5: true } },

@@ -38,7 +38,7 @@ export async function updateLiveConfig(
 
 /** Sets the permission of the traffic's topic, like `updateTopicPerm`: 4 is read-only, and 6 is read-write. */
 export async function setTopicPermission(trial: Trial, perm: number): Promise<void> {
-  await trial.operator.createTopic(plannedAddress(await trial.master()), { ...trafficTopic, perm });
+  await trial.operator.createTopic(plannedAddress(await trial.master()), { ...trial.topicConfig, perm });
   trial.permittedSinceMs = perm === trafficTopic.perm ? Date.now() : Infinity;
 }
 
@@ -68,7 +68,7 @@ export async function deleteOldMessages(trial: Trial, server: PlannedServer): Pr
 /** Creates the traffic's topic on the slaves. Without controller mode they would copy it only once a minute. */
 export async function createTopicOnSlaves(trial: Trial): Promise<void> {
   const slaves = await trial.slaves();
-  await Promise.all(slaves.map((slave) => trial.operator.createTopic(plannedAddress(slave), trafficTopic)));
+  await Promise.all(slaves.map((slave) => trial.operator.createTopic(plannedAddress(slave), trial.topicConfig)));
 }
 
 /** Makes a replaced master register again as master, and asserts that no NameServer lists it as the master. */

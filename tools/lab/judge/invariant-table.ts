@@ -30,6 +30,11 @@ export const invariants = {
     'consumers get only messages that were sent',
     'a consumer gets messages that were never sent',
   ],
+  'deleted-stays-deleted': [
+    'safety',
+    'a topic that is created again has none of the messages and offsets of the deleted one',
+    'messages or offsets of a deleted topic return',
+  ],
   'exactly-once': [
     'safety',
     'each message is stored once, at the acknowledged offset',

@@ -16,6 +16,7 @@ import { judgeTimeline } from './timeline.ts';
 import type { TimelineReading } from './history/timeline-reading.ts';
 import { type CheckReading, judgeCheck } from './observed-check.ts';
 import type { CheckRule } from './check-rule.ts';
+import { judgeLatestGeneration, type TopicDeletion } from './generations.ts';
 import { withServer } from './origins.ts';
 
 export type HistoryReading =
@@ -27,6 +28,7 @@ export type HistoryReading =
   | ProbeReading
   | CheckReading
   | RequiredChecks
+  | TopicDeletion
   | ProgramEvidence;
 
 /**
@@ -62,6 +64,7 @@ export class Judge {
   readonly #abandoned = new Set<CheckName>();
   readonly #checked = new Set<CheckName>();
   readonly #rules = new Map<string, CheckRule>();
+  readonly #deletions: TopicDeletion[] = [];
   #hasLoss = false;
 
   /** Makes the judge able to decide the readings of these checks. */
@@ -95,8 +98,10 @@ export class Judge {
   #judge(reading: HistoryReading): Judgement {
     const reported = reading.skipsReported ? this.#reported : new Set<string>();
     const earlier = { reported, hasLoss: this.#hasLoss, foundMs: this.#foundMs, places: this.#places };
-    if (reading.type === 'messages') return judgeMessages(reading, earlier);
-    if (reading.type === 'required') return { fates: new Map(), violations: [], checked: [] };
+    if (reading.type === 'messages')
+      return judgeLatestGeneration(reading, this.#deletions, (latest) => judgeMessages(latest, earlier));
+    if (reading.type === 'required' || reading.type === 'topic-deleted')
+      return { fates: new Map(), violations: [], checked: [] };
     if (reading.type === 'timeline') return judgeTimeline(reading);
     if (reading.type === 'tables') return judgeMetadataTables(reading);
     if (reading.type === 'probe') return judgeProbe(reading);
@@ -108,6 +113,7 @@ export class Judge {
   next(reading: HistoryReading): Judgement {
     const judgement = this.preview(reading);
     this.#hasLoss ||= judgement.violations.some(isLoss);
+    if (reading.type === 'topic-deleted') this.#deletions.push(reading);
     if (reading.type === 'required')
       for (const check of reading.checks) (reading.isAbandoned ? this.#abandoned : this.#required).add(check);
     for (const check of [...judgement.checked, ...judgement.violations.map((violation) => violation.check)])

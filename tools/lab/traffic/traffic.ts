@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Release, releases } from '../../../reference-impl/base/release.ts';
 import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
@@ -6,7 +7,7 @@ import type { deliveryWaitId } from '../../base/retry-rule.ts';
 import { summarizeSends } from '../judge/invariants/checker.ts';
 import type { FilteredDeliveries } from '../judge/invariants/filtered.ts';
 import { type ConsumerFilterSpec, sqlFilter, tagFilter } from '../judge/invariants/filters.ts';
-import type { Delivery, SendAttempt } from '../judge/history/ledger.ts';
+import { type Delivery, type SendAttempt, type ConsumerProgress, queueName } from '../judge/history/ledger.ts';
 import { overwrittenKeys } from '../judge/invariants/overwritten.ts';
 import { conclusiveStreak } from '../judge/invariants/sends.ts';
 import { type Deadline, until } from '../../base/waiting/until.ts';
@@ -38,6 +39,8 @@ export interface TrafficOptions {
   readonly seed: number;
   readonly evidenceFolder: string;
   readonly deadline: Deadline;
+  /** How often the topic has been deleted. Each generation has its own keys, and its own folder for the ledger. */
+  readonly generation?: number;
   /** One producer runs for each of these releases. Default: all releases. */
   readonly producers?: readonly Release[];
   /**
@@ -87,7 +90,7 @@ export type ExtraProducerOptions = Partial<BackgroundProducerOptions> & Pick<Bac
 export class Traffic implements AsyncDisposable {
   readonly topic: string;
   readonly #ledger: Ledger;
-  readonly #consumer: BackgroundConsumer;
+  #consumer: BackgroundConsumer;
   readonly #slaveReader: SlaveReader;
   readonly #heldQueues: ConsumerQueueLocks;
   readonly #filters: readonly ConsumerFilterSpec[];
@@ -142,18 +145,32 @@ export class Traffic implements AsyncDisposable {
 
   /** Starts the consumer; producers begin with `startProducing`. */
   static async start(options: TrafficOptions): Promise<Traffic> {
-    const { topic, client, producers = releases, pace, offsets = { commitInterval: 500 } } = options;
-    const ledger = createLedger(options.evidenceFolder);
-    const { pollNameServerInterval } = { ...defaultPace, ...pace };
-    const reader = {
-      ledger,
-      topic,
-      client: client(producers[0]!),
-      name: readerName,
-      brokerId: 0,
-      pollNameServerInterval,
-    };
-    return new Traffic(options, ledger, await startBackgroundConsumer({ ...reader, ...offsets }));
+    const { evidenceFolder, generation = 0 } = options;
+    const ledger = createLedger(
+      generation === 0 ? evidenceFolder : path.join(evidenceFolder, `generation-${generation}`),
+    );
+    return new Traffic(options, ledger, await startReader(options, ledger));
+  }
+
+  /** Starts the same traffic with an empty ledger, for a topic that has been created again. */
+  async nextGeneration(): Promise<Traffic> {
+    return await Traffic.start({ ...this.#options, generation: (this.#options.generation ?? 0) + 1 });
+  }
+
+  /**
+   * Stops the consumer, lets an operator take its offsets back to the beginning, and starts it again.
+   * @param change receives the consumer's latest offset in each queue
+   */
+  async rewindConsumer(change: (offsets: readonly ConsumerProgress[]) => Promise<void>): Promise<void> {
+    await this.#consumer.stop();
+    const offsets = [...new Map(this.ledger.progress.map((row) => [queueName(row), row])).values()];
+    // Record this first, because a broker may apply a change that it does not confirm.
+    for (const row of offsets) this.#ledger.progressed({ ...row, what: 'committed', offset: 0, atMs: Date.now() });
+    try {
+      await change(offsets);
+    } finally {
+      if (this.#consumedUntilMs === Infinity) this.#consumer = await startReader(this.#options, this.#ledger);
+    }
   }
 
   /** The ledger of this traffic. Throws `Inconclusive` if a row could not be written. */
@@ -230,13 +247,13 @@ export class Traffic implements AsyncDisposable {
 
   /** Starts an additional producer with the same topic and ledger. `stop` ends it, but `stopProducing` does not. */
   async startExtraProducer(extra: ExtraProducerOptions): Promise<BackgroundProducer> {
-    const { client, topic, seed, pace } = this.#options;
+    const { client, topic, seed, pace, generation } = this.#options;
     const producer = await startBackgroundProducer({
       client: client('new'),
       ledger: this.ledger,
       topic,
       seed,
-      run: String(seed),
+      run: generation === undefined ? String(seed) : `${seed}.${generation}`,
       ...defaultPace,
       ...pace,
       ...extra,
@@ -351,4 +368,11 @@ export class Traffic implements AsyncDisposable {
     await this.stop();
     await this.#ledger.close();
   }
+}
+
+function startReader(options: TrafficOptions, ledger: Ledger): Promise<BackgroundConsumer> {
+  const { topic, client, producers = releases, pace, offsets = { commitInterval: 500 } } = options;
+  const { pollNameServerInterval } = { ...defaultPace, ...pace };
+  const reader = { ledger, topic, client: client(producers[0]!), name: readerName, brokerId: 0 };
+  return startBackgroundConsumer({ ...reader, pollNameServerInterval, ...offsets });
 }

@@ -14,6 +14,7 @@ import { faultTemplates, instantiateTemplate } from './fault-templates.ts';
 import type { Schedule } from './schedule.ts';
 import { faultDurationsMs, operationTrait, settingTrait, type ScheduleTrait, traitOfKind } from './traits.ts';
 import { withUpgrade } from './upgrade.ts';
+import { trafficChanges } from '../../lab/actions/operator-commands.ts';
 
 export type TraitWeight = (traitOfKind: ScheduleTrait) => number;
 
@@ -66,6 +67,7 @@ const quickOrders = [
   'topics are created and get a message each',
   'topics and consumer groups are created',
   plannedSwitchStep,
+  ...Object.keys(trafficChanges).map((change) => `an operator ${change}`),
 ];
 /**
  * All operator commands, including the offset reset. The reset is not in `quickOrders` because it waits for the slaves

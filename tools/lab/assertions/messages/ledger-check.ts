@@ -27,7 +27,7 @@ export interface LedgerResult extends MessageCheckResult {
  * can skip that.
  */
 export class LedgerCheck {
-  #lastRead = { atMs: -Infinity, sends: 0 };
+  #lastRead = { atMs: -Infinity, sends: '' };
   readonly #trial: Trial;
   #checkedState: string | null = null;
 
@@ -45,7 +45,7 @@ export class LedgerCheck {
    * time has survived all earlier events.
    */
   get readMs(): number {
-    return this.#lastRead.sends === this.#trial.traffic.ledger.attempts.length ? this.#lastRead.atMs : -Infinity;
+    return this.#lastRead.sends === this.#sends ? this.#lastRead.atMs : -Infinity;
   }
 
   /**
@@ -87,7 +87,7 @@ export class LedgerCheck {
     const { traffic, history } = this.#trial;
     const { sends, stored, standing, logKeys } = reading;
     const { violations, settles } = history.record(reading);
-    if (standing === 'confirmed') this.#lastRead = { atMs: Date.now(), sends: traffic.ledger.attempts.length };
+    if (standing === 'confirmed') this.#lastRead = { atMs: Date.now(), sends: this.#sends };
     // Do not mark the ledger as checked if messages were only found in the commit log. A later check must see them
     // served once the group is healthy.
     if (standing !== 'replaced' && !(isAnomalyTolerated(reading, 'unserved') && logKeys !== undefined))
@@ -124,8 +124,13 @@ export class LedgerCheck {
   }
 
   get #state(): string {
-    const { cluster, traffic } = this.#trial;
-    const events = cluster.observer.history.filter(({ kind }) => kind !== 'route' && kind !== 'record');
-    return `${traffic.ledger.attempts.length} ${events.length}`;
+    const events = this.#trial.cluster.observer.history.filter(({ kind }) => kind !== 'route' && kind !== 'record');
+    return `${this.#sends} ${events.length}`;
+  }
+
+  /** Changes with each send, and with each generation of the topic. */
+  get #sends(): string {
+    const { attempts } = this.#trial.traffic.ledger;
+    return `${attempts.length} ${attempts[0]?.key}`;
   }
 }

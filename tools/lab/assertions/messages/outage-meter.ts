@@ -11,7 +11,7 @@ import { drainBroker } from '../../traffic/drain.ts';
 import { ensureTopicOnBroker } from '../../traffic/provide-topic.ts';
 import type { ProducerPace } from '../../traffic/traffic.ts';
 import { siteArea } from '../../trial/areas.ts';
-import { trafficTopic, type Trial } from '../../trial/trial.ts';
+import { type Trial } from '../../trial/trial.ts';
 import { awaitTopicOnReplicas } from '../replication/replica-logs.ts';
 import { awaitTraffic } from '../roles/group.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
@@ -61,7 +61,12 @@ export class OutageMeter {
     await awaitTraffic(this.#trial);
     const { operator, cluster, isElected } = this.#trial;
     for (const slave of isElected ? [] : await this.#trial.slaves())
-      await ensureTopicOnBroker(operator, cluster.addressOf(slave), trafficTopic, this.#trial.within('online'));
+      await ensureTopicOnBroker(
+        operator,
+        cluster.addressOf(slave),
+        this.#trial.topicConfig,
+        this.#trial.within('online'),
+      );
     await awaitTopicOnReplicas(this.#trial);
     this.isStarted = true;
   }
