@@ -200,7 +200,7 @@ export const conformanceProgram = createCommandParser('conformance')
   .addOption(
     new Option(
       '--planted [names]',
-      'mutation test: run features on Switchlab\'s own server, or on an Apache --target, with planted defects, each of which must be detected. "guide", a setting or a statement selects violations of the deployment guide',
+      'mutation test: run features on Switchlab\'s own server, or on an Apache --target, with planted defects, each of which must be detected. "guide", a setting or a statement selects violations of the deployment guide. "mutants" or "mutants:COUNT" draws mutants with --seed',
     ).hideHelp(),
   )
   .addOption(

@@ -3,7 +3,7 @@ import pMap from 'p-map';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { exitCodeOf, type Outcome, worstOutcome } from '../../base/verdict.ts';
-import { type PlantedDefect, plantedDefects } from '../../suite/planted/planted-defect.ts';
+import { type PlantedDefect, plantedDefects, type PlantedServer } from '../../suite/planted/planted-defect.ts';
 import {
   plantedDefectSetup,
   type PlantedOptions,
@@ -16,6 +16,9 @@ import { runViolations } from '../../suite/planted/violations/run-violations.ts'
 import { violationLine, violationScore } from '../../suite/planted/violations/summary.ts';
 import { allViolations, isViolationSelected, type GuideViolation } from '../../suite/planted/violations/violation.ts';
 import type { ViolationResult } from '../../suite/report/statements/violation-results.ts';
+import { runMutants } from '../../suite/planted/mutants/run-mutants.ts';
+
+const usualMutants = 40;
 
 /**
  * Runs the mutation tests and returns the exit code.
@@ -24,6 +27,7 @@ import type { ViolationResult } from '../../suite/report/statements/violation-re
  */
 export async function runMutationTests(names: readonly string[], options: PlantedOptions): Promise<number> {
   const { server, atATime } = plantedDefectSetup(options.target);
+  if (names.some((name) => /^mutants\b/.test(name))) return await plantMutants(names.join(), server, options);
   const known = server === 'reference' ? allViolations() : [];
   const namesViolation = (name: string) => known.some((violation) => isViolationSelected(name, violation));
   const defectNames = names.filter((name) => !namesViolation(name));
@@ -44,6 +48,18 @@ export async function runMutationTests(names: readonly string[], options: Plante
   const ofDefects = await plantDefects(defects, atATime, options);
   const ofViolations = await plantViolations(violations, options);
   return exitCodeOf({ outcome: worstOutcome([...ofDefects, ...ofViolations].map(outcomeOf)) });
+}
+
+async function plantMutants(given: string, server: PlantedServer, options: PlantedOptions): Promise<number> {
+  const [isValid, count = usualMutants] = /^mutants(?::([1-9]\d{0,2}))?$/.exec(given) ?? [];
+  if (!isValid)
+    throw new SetupError(
+      `--planted ${given}: give "mutants" alone, or with a count from 1 to 999, such as mutants:10.`,
+    );
+  if (server !== 'reference')
+    throw new SetupError("Mutants are planted only in Switchlab's own server: remove --target.");
+  const { survivors, untraced } = await runMutants(Number(count), options, console.log);
+  return exitCodeOf({ outcome: survivors > 0 ? 'failed' : untraced > 0 ? 'undecided' : 'passed' });
 }
 
 function outcomeOf({ outcome }: PlantedResult | ViolationResult): Outcome {

@@ -7,7 +7,7 @@ import { settingPrerequisite, type StepTraits, subjectKindSets, wrongModeText } 
 import { explainCutOff, explainTakenDown, isTakenDown, takenDownError } from '../trial/taken-down.ts';
 import type { Trial } from '../trial/trial.ts';
 import { resolveServers, parseServerPhrase } from '../trial/who.ts';
-import { brokerIntervalMs } from './intervals.ts';
+import { longestTaskPeriodMs } from './intervals.ts';
 import type { ServerState } from './server-state.ts';
 import { serverStates } from './states.ts';
 
@@ -62,8 +62,7 @@ export async function assertStateStays(
         throw thrown;
       },
     );
-  const untilMs =
-    Date.now() + (durationMs ?? trial.within('quiet').deadlineMs + brokerIntervalMs(trial, 'registerNameServerPeriod'));
+  const untilMs = Date.now() + (durationMs ?? trial.within('quiet').deadlineMs + longestTaskPeriodMs(trial));
   trial.isWatching = true;
   try {
     for (; Date.now() < untilMs; await delay(pollMs)) {

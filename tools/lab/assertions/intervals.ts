@@ -54,6 +54,14 @@ export function scanIntervalMs({ controllers, cluster }: Trial): number {
   return Number(config.scanNotActiveBrokerInterval ?? controllerConfig().scanNotActiveBrokerInterval);
 }
 
+/** The longest period of the tasks that maintain routes, roles and the SyncStateSet. */
+export function longestTaskPeriodMs(trial: Trial): number {
+  const registrationMs = brokerIntervalMs(trial, 'registerNameServerPeriod');
+  if (!trial.isElected || trial.controllers.length === 0) return registrationMs;
+  const periods = ['syncBrokerMetadataPeriod', 'syncControllerMetadataPeriod', 'checkSyncStateSetPeriod'] as const;
+  return Math.max(registrationMs, scanIntervalMs(trial), ...periods.map((key) => brokerIntervalMs(trial, key)));
+}
+
 /** The longest time until a broker checks an undecided transaction. */
 export function transactionCheckDelayMs(trial: Trial): number {
   return brokerIntervalMs(trial, 'transactionCheckInterval') + brokerIntervalMs(trial, 'transactionTimeOut');
