@@ -30,6 +30,7 @@ import {
 import { requireGroupOnline } from './support/groups.ts';
 import { allOf, declares, traitsOfPlannedElection, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
+import { ControllerRequests } from '../tools/lab/actions/protocol/controller-requests.ts';
 
 const awaitsFailover = declares(
   { awaits: 'failover', asks: ['namesrv'], instead: 'no other replica becomes master', least: { broker: 2 } },
@@ -182,6 +183,22 @@ When(
 When(secondGroup, needsControllers, async function (this: SwitchlabWorld) {
   await this.trial.with(FakeBrokerGroup).begin();
 });
+
+When(
+  'the master of the second group requests the SyncStateSet {brokerIds}',
+  allOf(after(secondGroup), declares({ gives: ['a request to the controllers'] })),
+  async function (this: SwitchlabWorld, ids: readonly number[]) {
+    await this.trial.with(ControllerRequests).requestSetOfSecondGroup(ids);
+  },
+);
+
+Then(
+  'the second group has the SyncStateSet {brokerIds}',
+  after(secondGroup),
+  async function (this: SwitchlabWorld, ids: readonly number[]) {
+    await this.trial.with(FakeBrokerGroup).assertSet(ids);
+  },
+);
 
 When('the master of the second group is killed', after(secondGroup), async function (this: SwitchlabWorld) {
   await this.trial.with(FakeBrokerGroup).loseMaster();

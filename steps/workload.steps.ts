@@ -24,6 +24,7 @@ import { resolveServers } from '../tools/lab/trial/who.ts';
 import { after, producesMessages, inControllerMode, appliesToReplicas } from './support/after.ts';
 import { allOf, declares, traitsOfFaultOnServers, traitsOfFaultOnRole, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
+import { restartWithEpochFile } from '../tools/lab/actions/faults/replaced-epoch-file.ts';
 
 const afterWorkload = after('the production workload runs');
 
@@ -60,6 +61,14 @@ When('the workload sends a burst', afterWorkload, async function (this: Switchla
 When("a snapshot is taken of each replica's {storePart}", async function (this: SwitchlabWorld, part: StorePart) {
   await this.trial.with(StoreDamageInjector).snapshot(part);
 });
+
+When(
+  '{who} restarts with {epochFile}',
+  traits((who: string) => traitsOfFaultOnServers('another epoch file', who), inControllerMode, appliesToReplicas),
+  async function (this: SwitchlabWorld, who: string, text: string) {
+    for (const server of await resolveServers(this.trial, who)) await restartWithEpochFile(this.trial, server, text);
+  },
+);
 
 When(
   '{who} restarts with {damage}',

@@ -82,6 +82,24 @@ Feature: Elections, and who may change the SyncStateSet
         | a master of an older epoch          | master-older-epoch |
         | a master with an older SyncStateSet | master-older-set   |
 
+  Rule: A master can request any SyncStateSet of living replicas that includes itself
+
+    @id:set-requests-at-the-edge
+    Scenario: a controller exchanges one member, and refuses an unchanged set, an unknown replica and a set without the master
+      Given a group under one controller
+      And a second group whose slaves report logs of 1 GiB and 4 GiB
+      When the master of the second group requests the SyncStateSet {1, 2}
+      Then the request gets the documented response code
+      When the master of the second group requests the SyncStateSet {1, 3}
+      Then the request gets the documented response code
+      When the master of the second group requests the SyncStateSet {3, 1}
+      Then the request is refused with CONTROLLER_ALTER_SYNC_STATE_SET_FAILED
+      When the master of the second group requests the SyncStateSet {1, 4}
+      Then the request is refused with CONTROLLER_INVALID_REPLICAS
+      When the master of the second group requests the SyncStateSet {2, 3}
+      Then the request is refused with CONTROLLER_ALTER_SYNC_STATE_SET_FAILED
+      And the second group has the SyncStateSet {1, 3}
+
   @CTL-DSN-22
   Rule: Only the leading controller accepts changes
 

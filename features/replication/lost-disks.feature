@@ -60,3 +60,22 @@ Feature: Brokers that lose their disk
       And the killed controllers restart
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost
+
+  Rule: A slave truncates its log only to an epoch that it shares with its master
+
+    @id:slave-with-empty-epoch-file
+    Scenario: a slave whose epoch file is empty starts, and catches up
+      When a slave restarts with an empty epoch file
+      Then every replica is in the SyncStateSet
+      And no acknowledged message is lost
+
+    @id:slave-with-foreign-epoch
+    Scenario: a slave that shares no epoch with its master stays out until its store is emptied
+      Given a slave is killed
+      And the slave leaves the SyncStateSet
+      When the slave restarts with an epoch that its group never had
+      Then the slave stays outside the SyncStateSet
+      When the slave is killed
+      And the slave comes back without its messages
+      Then every replica is in the SyncStateSet
+      And no acknowledged message is lost

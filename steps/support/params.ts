@@ -28,6 +28,7 @@ import type { SiteShape } from '../../tools/lab/upgrade/scenarios/cluster-site.t
 import { stockClientNames } from '../../tools/lab/stock-clients/stock-client.ts';
 import { groupTopologies } from './groups.ts';
 import { directSendKinds } from '../../tools/lab/traffic/writes/writes.ts';
+import { replacementEpochFiles } from '../../tools/lab/actions/faults/replaced-epoch-file.ts';
 
 /** Example values of each Cucumber parameter type, for the printed list of steps. */
 export const parameterExamples = new Map<string, readonly string[]>();
@@ -63,6 +64,12 @@ defineParameterType({
 parameterExamples.set('who', listedServerPhrases);
 defineParameterType({ name: 'area', regexp: new RegExp(hostOrSitePattern), transformer: (text: string) => text });
 parameterExamples.set('area', hostOrSiteExamples);
+defineParameterType({
+  name: 'brokerIds',
+  regexp: /\{\d+(?:, \d+)*\}/,
+  transformer: (text: string) => text.match(/\d+/g)!.map(Number),
+});
+parameterExamples.set('brokerIds', ['{1, 2}']);
 defineWords('place', serversByPosition);
 
 const wordsOf = (names: readonly FaultName[]) => Object.fromEntries(names.map((name) => [faults[name].what, name]));
@@ -144,6 +151,7 @@ defineWords('sender', asWritten(Object.keys(shrinkRequestSenders)));
 defineWords('idRequest', asWritten(brokerIdRequests));
 defineWords('step', { 'stays the same': 0, 'is higher by one': 1 });
 defineWords('age', asWritten(['old', 'present']));
+defineWords('epochFile', replacementEpochFiles);
 defineWords('order', operatorCommands);
 defineWords('stockClient', asWritten(stockClientNames));
 defineWords('recovery', {

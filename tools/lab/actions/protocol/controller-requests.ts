@@ -16,6 +16,7 @@ import { injectFault } from '../faults/faults.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { followingControllers, leadingController } from '../../trial/who.ts';
+import { FakeBrokerGroup } from './fake-broker-group.ts';
 
 /**
  * The possible senders of an otherwise valid request to shrink the SyncStateSet, and the response code that the leader
@@ -59,6 +60,12 @@ export class ControllerRequests {
     const { code } = await this.#trial.ask(controller, shrinkSetRequest(this.#trial.group, sender, record.remembered));
     const due = isLeader ? shrinkRequestSenders[sender] : ResponseCode.CONTROLLER_NOT_LEADER;
     this.#note(`${sender} requested a smaller SyncStateSet of ${controller.name}`, code, due);
+  }
+
+  /** Requests a SyncStateSet for the second group, whose brokers never request one themselves. */
+  async requestSetOfSecondGroup(ids: readonly number[]): Promise<void> {
+    const code = await this.#trial.with(FakeBrokerGroup).requestSet(ids);
+    this.#note(`a master requested the SyncStateSet {${ids.join(', ')}}`, code, ResponseCode.SUCCESS);
   }
 
   /**

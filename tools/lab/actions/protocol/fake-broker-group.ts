@@ -14,6 +14,10 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { assertBrokerIdsSupported } from '../../targets/support.ts';
 import type { Trial } from '../../trial/trial.ts';
+import type { ReplicasInfoResponse } from '../../../../reference-impl/client/controller-calls.ts';
+import { controllerAlterSyncStateSet } from '../../../../reference-impl/remoting/commands/controller/controller-alter-sync-state-set.ts';
+import { encodeHeader } from '../../../../reference-impl/remoting/header.ts';
+import { encodeSyncStateSet } from '../../../../reference-impl/remoting/bodies/sync-state-set.ts';
 
 const clusterName = 'DefaultCluster';
 const brokerName = 'broker-reported';
@@ -75,6 +79,28 @@ export class FakeBrokerGroup implements AsyncDisposable {
     }, heartbeatMs);
   }
 
+  /** Requests a SyncStateSet as the master, with the current epochs, and returns the response code. */
+  async requestSet(syncStateSet: readonly number[]): Promise<number> {
+    const { masterEpoch, syncStateSetEpoch } = (await this.#record())!;
+    const { code, request } = controllerAlterSyncStateSet;
+    const extFields = encodeHeader(request, {
+      brokerName,
+      masterBrokerId: masterId,
+      masterEpoch,
+      invokeTime: Date.now(),
+    });
+    const body = encodeSyncStateSet({ syncStateSet, syncStateSetEpoch });
+    return (await this.#trial.ask(this.#trial.controllers[0]!, { code, extFields, body })).code;
+  }
+
+  async assertSet(wanted: readonly number[]): Promise<void> {
+    const members = (await this.#record())!.inSyncReplicas.map(({ brokerId }) => brokerId).sort((a, b) => a - b);
+    if (members.join() !== wanted.toSorted((a, b) => a - b).join())
+      throw new ConditionFailure(`The SyncStateSet of the second group is {${members.join(', ')}}.`, {
+        id: 'second-group-set',
+      });
+  }
+
   /** Closes the master's connection, so that the controllers consider it failed. */
   async loseMaster(): Promise<void> {
     const client = this.#clients.get(masterId);
@@ -83,8 +109,8 @@ export class FakeBrokerGroup implements AsyncDisposable {
   }
 
   async assertLongestLogElected(): Promise<void> {
-    const { observe, operator } = this.#trial;
-    const look = async () => (await operator.syncStateSet(this.#controller, [brokerName])).get(brokerName);
+    const { observe } = this.#trial;
+    const look = () => this.#record();
     const isAnother = (info: Awaited<ReturnType<typeof look>>) =>
       info !== undefined && info.masterBrokerId !== null && info.masterBrokerId !== masterId;
     const info = await until('a slave is elected', look, isAnother, this.#trial.within('switch'));
@@ -102,6 +128,10 @@ export class FakeBrokerGroup implements AsyncDisposable {
     clearInterval(this.#timer);
     await Promise.all([...this.#clients.values()].map((client) => client.close()));
     this.#listener?.close();
+  }
+
+  async #record(): Promise<ReplicasInfoResponse | undefined> {
+    return (await this.#trial.operator.syncStateSet(this.#controller, [brokerName])).get(brokerName);
   }
 
   get #controller(): string {
