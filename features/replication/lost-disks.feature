@@ -73,7 +73,7 @@ Feature: Brokers that lose their disk
     Scenario: a slave that shares no epoch with its master stays out until its store is emptied
       Given a slave is killed
       And the slave leaves the SyncStateSet
-      When the slave restarts with an epoch that its group never had
+      When the slave restarts with the epoch file of another log
       Then the slave stays outside the SyncStateSet
       When the slave is killed
       And the slave comes back without its messages

@@ -7,7 +7,7 @@ import { injectFault, isAlive } from './faults.ts';
 /** The texts of epoch files, by their phrase in a step. A checksum of 0 is not verified. */
 export const replacementEpochFiles = {
   'an empty epoch file': '',
-  'an epoch that its group never had': '1\n0\n99-1\n',
+  'the epoch file of another log': '1\n0\n1-1\n',
 };
 
 /** Stops a broker, overwrites its epoch file and the backup, and starts it again. */
