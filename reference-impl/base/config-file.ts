@@ -13,6 +13,7 @@ export class ConfigFile {
   readonly #log: Log;
   readonly #disk: Disk;
   #written = '';
+  #text = '';
   #isWhole = true;
   /** Incremented on each write, to track which version is durable. */
   #version = 0;
@@ -33,12 +34,24 @@ export class ConfigFile {
     return this.#isWhole;
   }
 
+  /** What was last loaded or saved, which is empty if there is no file. */
+  get text(): string {
+    return this.#text;
+  }
+
+  /** Whether `text` comes from the `.bak` file. */
+  get isBackup(): boolean {
+    return !this.#isWhole && this.#text !== '';
+  }
+
   /** Returns the parsed content, or null if both files are missing or empty. Throws STORE_CORRUPT if neither parses. */
   load(): Record<string, unknown> | null {
     const failures: unknown[] = [];
     for (const path of [this.path, `${this.path}.bak`]) {
       try {
-        const content = parse(this.#disk, path);
+        const text = this.#disk.exists(path) ? this.#disk.readText(path) : '';
+        const content = parse(text);
+        if (content !== null) this.#text = text;
         this.#isWhole = path === this.path;
         if (content !== null && this.#isWhole) this.#sync();
         if (content !== null) return content;
@@ -58,18 +71,26 @@ export class ConfigFile {
    * @returns whether the file now contains `text`
    */
   save(text: string): boolean {
-    if (text === this.#written) return true;
+    // The first version has no backup, so write it durably.
+    return text === this.#written || this.#write(text, this.#isFirst());
+  }
+
+  /** Like `save`, but returns only when the file is durable. */
+  saveDurably(text: string): boolean {
+    return (text === this.#written && this.#durableVersion === this.#version) || this.#write(text, true);
+  }
+
+  #write(text: string, isDurable: boolean): boolean {
     try {
       // A corrupt or not yet durable file must not replace a good backup.
       const backsUp = this.#isWhole && this.#durableVersion === this.#version;
-      const isFirst = this.#isFirst();
-      // The first version has no backup, so write it durably.
-      if (isFirst) replaceFileDurably(this.#disk, this.path, text);
+      if (isDurable) replaceFileDurably(this.#disk, this.path, text, { backsUp });
       else this.#replace(text, backsUp);
       this.#written = text;
+      this.#text = text;
       this.#isWhole = true;
       this.#version++;
-      if (isFirst) this.#durableVersion = this.#version;
+      if (isDurable) this.#durableVersion = this.#version;
       else this.#sync();
       return true;
     } catch (thrown) {
@@ -116,9 +137,7 @@ export class ConfigFile {
   }
 }
 
-function parse(disk: Disk, path: string): Record<string, unknown> | null {
-  if (!disk.exists(path)) return null;
-  const text = disk.readText(path);
+function parse(text: string): Record<string, unknown> | null {
   if (text.trim() === '') return null;
   const content = parseFastjson(text);
   if (typeof content !== 'object' || content === null || Array.isArray(content)) throw new Error('not a JSON object');

@@ -14,6 +14,7 @@ import type { FilterTable } from './filters/filter-table.ts';
 import type { GroupTable } from './groups/group-table.ts';
 import type { ExportedMetrics } from './metrics/types.ts';
 import type { OffsetTable } from './offsets/offset-table.ts';
+import type { ColdDataLimits } from './operations/cold-data-limits.ts';
 import type { RequestModes } from './pop/assignment/request-modes.ts';
 import type { OrderlyPopTable } from './pop/order-table.ts';
 import type { NamesrvRegistrar } from './registration/registration.ts';
@@ -53,6 +54,7 @@ export interface Broker {
   /** In-flight messages of orderly POP consumers. */
   readonly orders: OrderlyPopTable;
   readonly requestModes: RequestModes;
+  readonly coldDataLimits: ColdDataLimits;
   readonly clients: Clients;
   /** SQL92 filters of consumer groups. */
   readonly filters: FilterTable;
@@ -74,4 +76,9 @@ export type RequestHandlersByCode = Readonly<Record<number, RequestHandler>>;
 
 export function isSlave(broker: Broker): boolean {
   return broker.role.name === 'SLAVE';
+}
+
+/** Whether the brokers of this group can replace their master. */
+export function canBeElected({ release, config, role }: Broker): boolean {
+  return role.majority !== null || (release === 'new' && config.enableControllerMode);
 }

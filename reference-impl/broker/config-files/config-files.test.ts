@@ -33,10 +33,7 @@ function inFolder(use: (root: string) => void): void {
 
 /** Loads a file into its table, and returns the text that the table would save. */
 function rewritten(root: string, name: string, release: Release): string {
-  if (name === 'topics.json') {
-    new TopicTable(new ConfigFolder(root, silentLog), release).persist();
-    return readFileSync(join(root, 'config', name), 'utf8');
-  }
+  if (name === 'topics.json') return new TopicTable(new ConfigFolder(root, silentLog), release).text();
   const tables: Record<string, () => { fields(): object }> = {
     'subscriptionGroup.json': () =>
       new GroupTable(new ConfigFolder(root, silentLog), release, () => brokerConfig(release)),

@@ -4,16 +4,29 @@
 import { fieldsOf, numberField } from '../../remoting/bodies/fields.ts';
 import { Perm } from '../topics/topic-config.ts';
 
-export class ForbiddenTopics {
-  #groups = new Map<string, Map<string, number>>();
+export type ForbiddenTopic = readonly [topic: string, lacks: number];
 
-  /** Replaces all entries with those of a parsed `forbiddenTable`. Throws BODY_MALFORMED. */
-  replace(table: unknown): void {
-    const groups = Object.entries(fieldsOf(table, 'forbiddenTable')).map(([group, value]) => {
-      const topics = fieldsOf(value, 'forbiddenTable');
-      return [group, new Map(Object.keys(topics).map((topic) => [topic, numberField(topics, topic, 0)]))] as const;
-    });
-    this.#groups = new Map(groups);
+/** Reads one group's member of `forbiddenTable`. Throws BODY_MALFORMED. */
+export function readForbiddenTopics(value: unknown): ForbiddenTopic[] {
+  const topics = fieldsOf(value, 'forbiddenTable');
+  return Object.keys(topics).map((topic) => [topic, numberField(topics, topic, 0)]);
+}
+
+export class ForbiddenTopics {
+  readonly #groups = new Map<string, Map<string, number>>();
+
+  groups(): Iterable<string> {
+    return this.#groups.keys();
+  }
+
+  topicsOf(group: string): ForbiddenTopic[] | undefined {
+    const topics = this.#groups.get(group);
+    return topics && [...topics];
+  }
+
+  replace(group: string, topics: readonly ForbiddenTopic[]): void {
+    if (topics.length === 0) this.#groups.delete(group);
+    else this.#groups.set(group, new Map(topics));
   }
 
   isBarred(group: string, topic: string): boolean {
@@ -31,10 +44,6 @@ export class ForbiddenTopics {
     else topics.set(topic, lacks);
     if (topics.size === 0) this.#groups.delete(group);
     else this.#groups.set(group, topics);
-  }
-
-  forget(group: string): void {
-    this.#groups.delete(group);
   }
 
   fields(): object {

@@ -7,9 +7,8 @@ import type { OffsetTable } from './offset-table.ts';
  * so this broker would skip them if it were elected before it had copied the master's offsets.
  */
 export function rewindTruncatedOffsets(offsets: OffsetTable, shortened: readonly ShortenedQueue[]): void {
-  const groups = offsets.groupsByTopic();
   for (const { topic, queueId, maxOffset } of shortened)
-    for (const group of groups.get(topic) ?? []) {
+    for (const group of offsets.groupsOf(topic)) {
       const limit = group === REVIVE_GROUP ? maxOffset - 1 : maxOffset;
       if (offsets.query(group, topic, queueId) > limit) offsets.commit(group, topic, queueId, limit);
     }

@@ -47,7 +47,7 @@ function cloneOffsets({ offsets, topics, clients }: Broker, extFields: ExtFields
   for (const topic of header.topic?.trim() ? [header.topic] : offsets.topicsOf(from)) {
     const isSubscribed = header.offline === true || !clients.isUnsubscribed(from, topic);
     if (topics.get(topic) === undefined || !isSubscribed) continue;
-    for (const [queueId, offset] of offsets.queues(from, topic)) offsets.commit(to, topic, queueId, offset);
+    for (const [queueId, offset] of offsets.queues(from, topic)) offsets.assign(to, topic, queueId, offset);
   }
   return { code: ResponseCode.SUCCESS };
 }

@@ -13,23 +13,22 @@ import { jsonResponse } from '../answers.ts';
 import type { Broker, RequestHandlersByCode } from '../broker.ts';
 import type { LiveBrokerSettings } from '../settings.ts';
 
-export function coldDataHandlers({ release, settings }: Broker): RequestHandlersByCode {
+export function coldDataHandlers({ release, settings, coldDataLimits }: Broker): RequestHandlersByCode {
   if (release === 'old') return {};
-  const thresholds = new Map<string, bigint>();
   const done: ResponseInit = { code: ResponseCode.SUCCESS };
   return {
     [RequestCode.UPDATE_COLD_DATA_FLOW_CTR_CONFIG]: ({ body }) => {
-      for (const [group, threshold] of readThresholds(body)) thresholds.set(group, threshold);
+      for (const [group, threshold] of readThresholds(body)) coldDataLimits.set(group, threshold);
       return done;
     },
     [RequestCode.REMOVE_COLD_DATA_FLOW_CTR_CONFIG]: ({ body }) => {
-      thresholds.delete(body?.toString() ?? '');
+      coldDataLimits.set(body?.toString() ?? '', null);
       return done;
     },
     [RequestCode.GET_COLD_DATA_FLOW_CTR_INFO]: () => {
       const { cgColdReadThreshold, globalColdReadThreshold } = settings.current;
       const limits = { cgColdReadThreshold, globalColdReadThreshold, globalAcc: 0 };
-      return jsonResponse({ runtimeTable: {}, configTable: Object.fromEntries(thresholds), ...limits });
+      return jsonResponse({ runtimeTable: {}, configTable: coldDataLimits.fields(), ...limits });
     },
     [RequestCode.SET_COMMITLOG_READ_MODE]: ({ extFields }) => setReadMode(settings, extFields),
   };

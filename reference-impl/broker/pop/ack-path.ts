@@ -134,6 +134,8 @@ export class PopAckHandler {
       if (!offsets.hasReset(group, topic, queueId)) offsets.commit(group, topic, queueId, next);
     }
     held.wake(group, topic);
+    // Otherwise the queue would be blocked after a crash, by messages that their consumer has finished.
+    broker.folder.tables.journal(orders, offsets);
     return success;
   }
 }

@@ -4,21 +4,30 @@ import { fieldsOf } from '../../remoting/bodies/fields.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { ConfigFile } from '../../base/config-file.ts';
 import type { ConfigFolder } from '../config-files/config-folder.ts';
+import type { Table } from '../tables/table.ts';
+import type { TableSet } from '../tables/table-set.ts';
 import { orderlyBlockedUntil, type OrderInfo, orderInfoFields, readOrderInfo } from './order-info.ts';
 
 /** A queue's entry is dropped after this many ms without consumption. */
 const unusedEntryMaxMs = 24 * 3600 * 1000;
 
 /** The in-flight batches of orderly POP consumers. */
-export class OrderlyPopTable {
-  readonly #file: ConfigFile;
-  #queues = new Map<string, Map<number, OrderInfo>>();
+export class OrderlyPopTable implements Table {
+  readonly name = 'orders';
+  readonly file: ConfigFile;
+  readonly #tables: TableSet;
+  readonly #queues = new Map<string, Map<number, OrderInfo>>();
 
   /** Loads the table from `consumerOrderInfo.json`. Throws STORE_CORRUPT. */
   constructor(folder: ConfigFolder) {
-    this.#file = folder.file('consumerOrderInfo.json');
-    const stored = this.#file.load();
-    if (stored !== null) this.replace(stored);
+    this.#tables = folder.tables;
+    this.file = folder.file('consumerOrderInfo.json');
+    for (const [key, queues] of Object.entries(fieldsOf(this.file.load()?.table, 'table'))) this.take(key, queues);
+    folder.tables.open(this);
+  }
+
+  get size(): number {
+    return this.#queues.size;
   }
 
   get(group: string, topic: string, queueId: number): OrderInfo | undefined {
@@ -29,6 +38,7 @@ export class OrderlyPopTable {
     const key = `${topic}@${group}`;
     const queues = this.#queues.get(key) ?? new Map<number, OrderInfo>();
     this.#queues.set(key, queues.set(queueId, info));
+    this.#tables.changed(this, [key]);
   }
 
   /**
@@ -41,7 +51,16 @@ export class OrderlyPopTable {
   }
 
   clear(group: string, topic: string, queueId: number): void {
-    this.#queues.get(`${topic}@${group}`)?.delete(queueId);
+    const key = `${topic}@${group}`;
+    if (this.#queues.get(key)?.delete(queueId)) this.#tables.changed(this, [key]);
+  }
+
+  deleteTopic(topic: string): void {
+    const keys = [...this.#queues.keys()].filter((key) => key.startsWith(`${topic}@`));
+    if (keys.length === 0) return;
+    for (const key of keys) this.#queues.delete(key);
+    this.#tables.changed(this, keys);
+    this.persist();
   }
 
   /**
@@ -52,33 +71,34 @@ export class OrderlyPopTable {
     for (const [key, queues] of this.#queues) {
       const [topic = '', group = ''] = key.split('@');
       for (const [queueId, { lastConsumeMs }] of queues) {
-        if (nowMs - lastConsumeMs > unusedEntryMaxMs || !isKnown(topic, group, queueId)) queues.delete(queueId);
+        if (nowMs - lastConsumeMs > unusedEntryMaxMs || !isKnown(topic, group, queueId)) this.clear(group, topic, queueId);
       }
       if (queues.size === 0) this.#queues.delete(key);
     }
   }
 
-  fields(): object {
-    const table = Array.from(this.#queues, ([key, queues]) => {
-      return [key, new Map(Array.from(queues, ([queueId, info]) => [queueId, orderInfoFields(info)]))] as const;
-    });
-    return { table: Object.fromEntries(table) };
-  }
-
-  /** Replaces the table with a stored or received one. Throws BODY_MALFORMED. */
-  replace({ table }: Readonly<Record<string, unknown>>): void {
-    const queues = new Map<string, Map<number, OrderInfo>>();
-    for (const [key, stored] of Object.entries(fieldsOf(table, 'table'))) {
-      const infos = Object.entries(fieldsOf(stored, key)).map(
-        ([id, info]) => [Number(id), readOrderInfo(info)] as const,
-      );
-      queues.set(key, new Map(infos.filter((entry): entry is [number, OrderInfo] => entry[1] !== null)));
-    }
-    this.#queues = queues;
-  }
-
   persist(): void {
+    this.#tables.save(this);
+  }
+
+  keys(): Iterable<string> {
+    return this.#queues.keys();
+  }
+
+  entry(key: string): Map<number, object> | null {
+    const queues = this.#queues.get(key);
+    if (queues === undefined) return null;
+    return new Map(Array.from(queues, ([queueId, info]) => [queueId, orderInfoFields(info)]));
+  }
+
+  take(key: string, entry: unknown): void {
+    const infos = Object.entries(fieldsOf(entry, key)).map(([id, info]) => [Number(id), readOrderInfo(info)] as const);
+    if (entry === null) this.#queues.delete(key);
+    else this.#queues.set(key, new Map(infos.filter((info): info is [number, OrderInfo] => info[1] !== null)));
+  }
+
+  text(): string {
     // Write compact JSON. Apache RocketMQ pretty-prints this file, but it can also read the compact form.
-    this.#file.save(writeFastjson(this.fields()));
+    return writeFastjson({ table: Object.fromEntries(Array.from(this.keys(), (key) => [key, this.entry(key)])) });
   }
 }

@@ -68,6 +68,10 @@ export class DLedgerRole implements BrokerRole {
     return this.#name === 'SLAVE' ? this.#masterAddress : null;
   }
 
+  get term(): number {
+    return this.#member.status.currTerm;
+  }
+
   /** The HA address that is registered with NameServers, although nothing listens on it in DLedger mode. */
   get haServerAddress(): string {
     const { brokerIP2, haListenPort } = this.#dependencies.config();

@@ -1,15 +1,18 @@
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 
-/** A stored send whose response waits until the log is written, flushed or replicated past it. */
-export interface PendingSend {
-  readonly request: RemotingCommand;
-  readonly connection: Pick<Connection, 'reply'>;
+/** A stored request whose response waits until the log is written, flushed or replicated past it. */
+export interface PendingWrite {
   /** The commit log offset at which the send's last record ends. */
   readonly endOffset: number;
   /** When the send began to wait, in ms since the epoch. */
   readonly sinceMs: number;
   /** The code on success: SUCCESS, or SLAVE_NOT_AVAILABLE in release 4.9. */
   readonly code: number;
+}
+
+export interface PendingSend extends PendingWrite {
+  readonly request: RemotingCommand;
+  readonly connection: Pick<Connection, 'reply'>;
   readonly queueId: number;
   readonly queueOffset: number;
   readonly physicalOffset: number;
@@ -30,9 +33,9 @@ const initialCapacity = 1024;
  * A FIFO ring buffer of waiting sends. The sends are in log order, so those that can be acknowledged are always at the
  * head.
  */
-export class PendingSendQueue {
+export class PendingSendQueue<Pending extends PendingWrite = PendingSend> {
   readonly capacity: number;
-  #ring: (PendingSend | undefined)[];
+  #ring: (Pending | undefined)[];
   #head = 0;
   #size = 0;
 
@@ -49,19 +52,19 @@ export class PendingSendQueue {
     return this.#size === this.capacity;
   }
 
-  get oldest(): PendingSend | undefined {
+  get oldest(): Pending | undefined {
     return this.#size === 0 ? undefined : this.#ring[this.#head];
   }
 
   /** Adds a send to the end of the queue. Must not be called while the queue is `full`. */
-  push(answer: PendingSend): void {
+  push(answer: Pending): void {
     if (this.#size === this.#ring.length) this.#grow();
     this.#ring[(this.#head + this.#size) % this.#ring.length] = answer;
     this.#size++;
   }
 
   /** Removes the oldest send. Must not be called while empty. */
-  shift(): PendingSend {
+  shift(): Pending {
     const answer = this.#ring[this.#head]!;
     this.#ring[this.#head] = undefined;
     this.#head = (this.#head + 1) % this.#ring.length;

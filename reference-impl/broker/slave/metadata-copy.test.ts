@@ -20,6 +20,7 @@ import { jsonResponse } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
 import { type TestBroker, startTestBroker, testBrokerSettings, sendFields, until } from '../test-broker.fixture.ts';
+import { LoggedChanges } from '../tables/logged-changes.ts';
 import { newTopicConfig } from '../topics/topic-config.ts';
 import { SlaveMetadataCopier } from './metadata-copy.ts';
 import { adminChanges, keptQueueFields, topicFields, readTopicTable } from './operator-changes.fixture.ts';
@@ -279,9 +280,8 @@ async function slaveOf(
   await master.start();
   t.after(() => master.stop());
   const role = { name: 'SLAVE', masterAddress: `127.0.0.1:${master.port}`, masterEpoch: 5, majority: null };
-  const copy = new SlaveMetadataCopier(
-    Object.assign(broker, { role: Object.assign(role, { onChange() {} }) }) as Broker,
-  );
+  const slave = Object.assign(broker, { role: Object.assign(role, { onChange() {} }) }) as Broker;
+  const copy = new SlaveMetadataCopier(slave, new LoggedChanges(slave));
   copy.start();
   t.after(() => copy.stop());
   return broker;

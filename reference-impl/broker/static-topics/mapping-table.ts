@@ -10,21 +10,27 @@ import type { ConfigFile } from '../../base/config-file.ts';
 import type { ConfigFolder } from '../config-files/config-folder.ts';
 import type { TableVersion } from '../config-files/data-version.ts';
 import { type ConfigFileValue, writePrettyJson } from '../config-files/pretty.ts';
+import type { Table } from '../tables/table.ts';
+import type { TableSet } from '../tables/table-set.ts';
 import { mergeQueueMapping } from './merged-mapping.ts';
 
 /** The broker's static topic mappings, saved to `config/topicQueueMapping.json` on each change. */
-export class StaticTopicMappings {
+export class StaticTopicMappings implements Table {
+  readonly name = 'mappings';
+  readonly file: ConfigFile;
   readonly version: TableVersion;
-  readonly #file: ConfigFile;
+  readonly #tables: TableSet;
   readonly #mappings = new Map<string, TopicQueueMappingDetail>();
   readonly #listeners: (() => void)[] = [];
 
   /** Loads the mappings from `topicQueueMapping.json`. Throws STORE_CORRUPT. */
   constructor(folder: ConfigFolder) {
     this.version = folder.newVersion();
-    this.#file = folder.file('topicQueueMapping.json');
-    const stored = this.#file.load();
+    this.#tables = folder.tables;
+    this.file = folder.file('topicQueueMapping.json');
+    const stored = this.file.load();
     if (stored !== null) this.#addMappings(stored.topicQueueMappingInfoMap, readDataVersion(stored.dataVersion, 'new'));
+    folder.tables.open(this);
   }
 
   /** Registers a listener that runs after each change, since a queue's leader may have moved. */
@@ -46,18 +52,11 @@ export class StaticTopicMappings {
    */
   update(mapping: TopicQueueMappingDetail, force: boolean): void {
     this.#mappings.set(mapping.topic, mergeQueueMapping(this.#mappings.get(mapping.topic), mapping, force));
-    this.#changed();
+    this.#changed(mapping.topic);
   }
 
   delete(topic: string): void {
-    if (this.#mappings.delete(topic)) this.#changed();
-  }
-
-  /** On a slave, replaces the table and its version with the master's. */
-  replace(table: unknown, version: DataVersion): void {
-    this.#mappings.clear();
-    this.#addMappings(table, version);
-    this.#persist();
+    if (this.#mappings.delete(topic)) this.#changed(topic);
   }
 
   /** The mapping info to register with NameServers: the logical queues that this broker leads. */
@@ -74,15 +73,30 @@ export class StaticTopicMappings {
     return Object.fromEntries(Array.from(this.#mappings, ([topic, mapping]) => [topic, mappingDetailFields(mapping)]));
   }
 
-  #changed(): void {
-    this.version.next();
-    this.#persist();
-    for (const listener of this.#listeners) listener();
+  keys(): Iterable<string> {
+    return this.#mappings.keys();
   }
 
-  #persist(): void {
+  entry(topic: string): object | null {
+    const mapping = this.#mappings.get(topic);
+    return mapping === undefined ? null : mappingDetailFields(mapping);
+  }
+
+  take(topic: string, entry: unknown): void {
+    if (entry === null) this.#mappings.delete(topic);
+    else this.#mappings.set(topic, readMappingDetail(entry));
+  }
+
+  text(): string {
     const fields = { dataVersion: this.version.fields('new'), topicQueueMappingInfoMap: this.fields() };
-    this.#file.save(writePrettyJson(fields as ConfigFileValue));
+    return writePrettyJson(fields as ConfigFileValue);
+  }
+
+  #changed(topic: string): void {
+    this.version.next();
+    this.#tables.changed(this, [topic]);
+    this.#tables.save(this);
+    for (const listener of this.#listeners) listener();
   }
 
   #addMappings(table: unknown, version: DataVersion | null): void {

@@ -245,9 +245,7 @@ test('topicQueueMapping.json from 5.3.3 round-trips', (t) => {
   writeFileSync(path, text);
   const table = new StaticTopicMappings(new ConfigFolder(root, silentLog));
   assert.deepEqual(table.infos(['ST']).get('ST')!.currIdMap.size, 4);
-  rmSync(path);
-  table.replace((parseFastjson(text) as Record<string, unknown>).topicQueueMappingInfoMap, table.version);
-  assert.equal(readFileSync(path, 'utf8'), text);
+  assert.equal(table.text(), text);
 });
 
 test("a mapping that changes a queue's history is refused unless forced, and mappings survive a restart", async () => {

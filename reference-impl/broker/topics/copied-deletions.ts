@@ -7,8 +7,9 @@ import type { ConfigFolder } from '../config-files/config-folder.ts';
 const messagesLateMs = 3_600_000;
 
 /**
- * The topic deletions that a slave has copied from its master. The messages of a deleted topic stay in the slave's log,
- * and the slave would restore the topic from them if it became master. The deletions must therefore survive a restart.
+ * The topic deletions that a slave has learned from its master's table and not from the log, as with every Apache master.
+ * The queues of such a topic stay, because that master may only have lost it. The slave would restore the topic from them
+ * if it became master, so the deletions must survive a restart.
  */
 export class CopiedTopicDeletions {
   readonly #file: ConfigFile;

@@ -1,7 +1,6 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { parseRequiredBody } from '../../remoting/bodies/fields.ts';
 import { mappingDetailFields } from '../../remoting/bodies/topic-queue-mapping-detail.ts';
-import type { DataVersion } from '../../remoting/bodies/data-version.ts';
 import { readTopicConfig, type TopicConfig, topicConfigFields } from '../../remoting/bodies/topic-config.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { deleteTopicInBroker } from '../../remoting/commands/admin/delete-topic-in-broker.ts';
@@ -12,8 +11,9 @@ import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/ty
 import { jsonResponse, refuseConfigChangeOnSlave, topicNotExistResponse, unsetRemark } from '../answers.ts';
 import type { Broker, RequestHandlersByCode } from '../broker.ts';
 import { invalidParameterCode } from '../send/target-topic.ts';
-import { slaveTopicsVersion } from '../slave/electable.ts';
+import { asksForDifferences, differencesResponse } from '../slave/differences.ts';
 import { AttributeRefusal, alterAttributes, parseAttributeChanges, topicAttributes } from './attributes.ts';
+import { deleteTopicWithMessages } from './deletion.ts';
 import { systemTopicPrefix, systemTopicNames } from './system-topics.ts';
 import { retryTopic } from '../pop/retry-topic.ts';
 import { topicNameRefusal } from './topic-name.ts';
@@ -23,7 +23,9 @@ export function topicHandlers(broker: Broker): RequestHandlersByCode {
   const shared: RequestHandlersByCode = {
     [RequestCode.UPDATE_AND_CREATE_TOPIC]: ({ extFields }) => createTopic(broker, extFields),
     [RequestCode.DELETE_TOPIC_IN_BROKER]: ({ extFields }) => deleteTopic(broker, extFields),
-    [RequestCode.GET_ALL_TOPIC_CONFIG]: (request) => allTopicsResponse(broker, slaveTopicsVersion(request)),
+    [RequestCode.GET_ALL_TOPIC_CONFIG]: (request) => {
+      return asksForDifferences(request) ? differencesResponse(broker, request) : allTopicsResponse(broker);
+    },
     [RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_BROKER]: () => {
       return jsonResponse({ topicList: systemTopicNames(broker.config, release) });
     },
@@ -140,16 +142,9 @@ function deleteTopic(broker: Broker, extFields: ExtFields | null): ResponseInit 
   const isNew = broker.release === 'new' && topic.trim() !== '';
   const illegal = isNew ? systemRefusal(broker, topic) : illegalTopicRefusal(broker, topic);
   if (illegal !== null) return illegal;
-  for (const deleted of [...retryTopicsOf(broker, topic), topic]) deleteOne(broker, deleted);
-  return { code: ResponseCode.SUCCESS };
-}
-
-function deleteOne({ topics, mappings, store, offsets, stats }: Broker, topic: string): void {
-  topics.delete(topic);
-  mappings.delete(topic);
-  store.deleteTopic(topic);
-  offsets.deleteTopic(topic);
-  stats.forget((key) => key === topic || key.startsWith(`${topic}@`));
+  const isDeleted = [...retryTopicsOf(broker, topic), topic].every((name) => deleteTopicWithMessages(broker, name));
+  if (isDeleted) return { code: ResponseCode.SUCCESS };
+  return { code: ResponseCode.SYSTEM_ERROR, remark: `The commit log has refused the deletion of ${topic}.` };
 }
 
 /** The POP retry topics to delete along with a topic (release 5). */
@@ -161,12 +156,8 @@ function retryTopicsOf({ release, config, offsets, topics }: Broker, topic: stri
   return names.filter((name) => topics.get(name) !== undefined);
 }
 
-/**
- * Builds the response to GET_ALL_TOPIC_CONFIG.
- * @param known the version of a slave's table, to send only the changes since then; or null to send all topics
- */
-export function allTopicsResponse(broker: Broker, known: DataVersion | null): ResponseInit {
-  const fields = known === null ? broker.topics.fields() : broker.topics.fieldsSince(known);
+function allTopicsResponse(broker: Broker): ResponseInit {
+  const fields = broker.topics.fields();
   if (broker.release === 'old') return { ...jsonResponse(fields), extFields: {} };
   const { dataVersion, ...tables } = fields;
   const mappingDataVersion = broker.mappings.version.fields('new');

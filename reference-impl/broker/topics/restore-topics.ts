@@ -1,6 +1,9 @@
 import type { Broker } from '../broker.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
-import type { KnownQueue } from '../../store/types.ts';
+import { dataViewOf } from '../../base/bytes.ts';
+import { physicalOffsetOf } from '../../message/record.ts';
+import { changesTopic, entriesQueueId } from '../../store/changes/change-records.ts';
+import type { KnownQueue, MessageStore } from '../../store/types.ts';
 import { newTopicConfig } from './topic-config.ts';
 
 /** The assumed maximum clock skew between brokers, when comparing store times with the table's timestamp. */
@@ -8,9 +11,9 @@ const clockSkewMs = 60_000;
 
 /**
  * Adds to a new master's topic table the topics and queues that appear only in its log, so that every acknowledged
- * message has a route. Apache RocketMQ leaves such messages unreachable until the topic is created again. A topic that
- * was deleted on the previous master comes back only if this broker did not copy the deletion, or has received messages
- * of the topic since.
+ * message has a route. Apache RocketMQ leaves such messages unreachable until the topic is created again. A deletion in
+ * the log has removed the topic's queues. A topic that an Apache master deleted comes back only if this broker did not
+ * copy the deletion, or has received messages of the topic since.
  *
  * An ordinary topic gets at least the default number of read queues, because its last queues may still be empty. It gets
  * no write queue beyond those in the log: the previous master's table may lack that queue, and would hide its messages
@@ -20,12 +23,15 @@ export function restoreTopicsFromLog(broker: Broker): void {
   const { store, topics, log, config } = broker;
   const queueNums = new Map<string, number>();
   const batchTopics = new Set<string>();
-  for (const queue of store.queues()) {
+  const queues = [...store.queues()];
+  const changedAt = lastChangeOffset(store, queues);
+  for (const queue of queues) {
     const { topic, queueId, isBatch } = queue;
+    if (topic === changesTopic) continue;
     if (isBatch) batchTopics.add(topic);
     const known = topics.get(topic);
     if (known === undefined && isDeleted(broker, queue)) continue;
-    if (known !== undefined && (queueId < known.readQueueNums || !isNewerThanTable(broker, queue))) continue;
+    if (known !== undefined && (queueId < known.readQueueNums || !isNewerThanTable(broker, queue, changedAt))) continue;
     queueNums.set(topic, Math.max(queueNums.get(topic) ?? 0, queueId + 1));
   }
   if (queueNums.size === 0) return;
@@ -58,8 +64,24 @@ function isDeleted({ store, topics }: Broker, { topic, queueId, maxOffset }: Kno
 /**
  * Whether a queue has messages that are newer than the topic table. If it has none, an operator must have removed the
  * queue on purpose.
+ * @param changedAt the log offset of the last recorded change. Only a later master can have added queues unrecorded.
  */
-function isNewerThanTable({ store, topics }: Broker, { topic, queueId, maxOffset, nextOffset }: KnownQueue): boolean {
+function isNewerThanTable({ store, topics }: Broker, queue: KnownQueue, changedAt: number): boolean {
+  const { topic, queueId, maxOffset, nextOffset } = queue;
   if (nextOffset > maxOffset) return true;
+  if (lastRecordOffset(store, queue) < changedAt) return false;
   return store.storeTimestampAt(topic, queueId, maxOffset - 1) > topics.version.timestamp - clockSkewMs;
+}
+
+function lastChangeOffset(store: MessageStore, queues: readonly KnownQueue[]): number {
+  const changes = queues.find(({ topic, queueId }) => topic === changesTopic && queueId === entriesQueueId);
+  if (changes === undefined) return -1;
+  // A change that is not dispatched yet lies behind every message that is.
+  return changes.nextOffset > changes.maxOffset ? Infinity : lastRecordOffset(store, changes);
+}
+
+/** The log offset of a queue's last dispatched record, or -1. */
+function lastRecordOffset(store: MessageStore, { topic, queueId, maxOffset }: KnownQueue): number {
+  const record = store.recordAt(topic, queueId, maxOffset - 1);
+  return record === null ? -1 : physicalOffsetOf(dataViewOf(record), 0);
 }

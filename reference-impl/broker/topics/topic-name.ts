@@ -1,4 +1,5 @@
 import { TRANS_CHECK_MAX_TIME_TOPIC, HALF_TOPIC, OP_HALF_TOPIC } from '../../message/transaction-topics.ts';
+import { changesTopic } from '../../store/changes/change-records.ts';
 
 /** Prefixes of the topics that belong to a consumer group. */
 export const RETRY_PREFIX = '%RETRY%';
@@ -27,4 +28,5 @@ export const topicsClosedToSends: ReadonlySet<string> = new Set([
   TRANS_CHECK_MAX_TIME_TOPIC,
   'SELF_TEST_TOPIC',
   OFFSET_MOVED_TOPIC,
+  changesTopic,
 ]);

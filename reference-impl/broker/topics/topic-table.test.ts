@@ -32,18 +32,3 @@ for (const release of ['old', 'new'] as const) {
     assert.match(readFileSync(join(folder, 'config', 'topics.json'), 'utf8'), /"readQueueNums":8/);
   });
 }
-
-test('changes that a slave copied from its master survive a kill', (t) => {
-  const tableIn = (folder: string) => new TopicTable(new ConfigFolder(folder, silentLog), 'new');
-  const master = tableIn(temporaryFolder(t));
-  const folder = temporaryFolder(t);
-  const slave = tableIn(folder);
-  slave.replace(received(master.fields()).topicConfigTable, master.version);
-  const known = slave.version.copy();
-  master.put(readTopicConfig({ topicName: 'A', perm: 6, readQueueNums: 4 }, 'A'));
-  const { topicConfigTable } = received(master.fieldsSince(known));
-  slave.follow(topicConfigTable, [], master.version);
-  const again = tableIn(folder);
-  assert.equal(again.get('A')?.readQueueNums, 4);
-  assert.ok(again.version.equals(master.version));
-});

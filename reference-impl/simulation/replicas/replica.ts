@@ -189,8 +189,6 @@ export class SimulatedReplica {
       role,
       remotingClient: {
         ...(defect.servedClient?.(client) ?? client),
-        // Topics change only through sends here, so the client needs no handlers.
-        handle() {},
         connect: () => Promise.resolve(connection),
         close: () => Promise.resolve(),
       } as unknown as RemotingClient,

@@ -4,6 +4,7 @@ import { javaHashCode } from '../../base/bytes.ts';
 import type { Disk } from '../../base/disk.ts';
 import { OpenFileCache } from '../../base/open-files.ts';
 import { BatchConsumeQueue } from '../batch-queues/batch-consume-queue.ts';
+import { changesTopic } from '../changes/change-records.ts';
 import { ConsumeQueue } from './consume-queue.ts';
 import { scheduleTopic } from './delay-levels.ts';
 import type { QueueType, StoreOptions } from '../types.ts';
@@ -18,6 +19,7 @@ export interface TopicQueues {
   /** Java hash of `topic#`, the starting value for hashing an index key. */
   readonly keyHashStart: number;
   readonly isSchedule: boolean;
+  readonly isChanges: boolean;
   /**
    * False if the topic's name is not a valid directory name, or would escape its parent directory. Such a topic cannot
    * have queues.
@@ -122,6 +124,7 @@ export class QueueTable {
         bytes,
         keyHashStart: javaHashCode(`${topic}#`),
         isSchedule: topic === scheduleTopic,
+        isChanges: topic === changesTopic,
         isStorable: isFolderName(topic) && bytes.length <= folderNameBytesMax,
         queues: new Map(),
         queueType: 'SimpleCQ',
@@ -208,14 +211,22 @@ export class QueueTable {
     return [...new Set([...queues, ...topics, ...types, this.#options.storePathRootDir])];
   }
 
-  /** Deletes a topic's queues. `endOffset` is the current end of the log. */
-  delete(topic: string, endOffset: number): void {
+  /** Deletes a topic's queues. Its records before the log offset `bornAt` get no units from now on. */
+  delete(topic: string, bornAt: number): void {
+    this.#deletedAt.set(topic, bornAt);
     const entry = this.#topics.get(topic);
     if (entry === undefined) return;
-    this.#deletedAt.set(topic, endOffset);
-    this.#deleteFiles(topic, entry.queueType, entry.queues.values());
+    if (entry.isStorable) this.#deleteFiles(topic, entry.queueType, entry.queues.values());
     this.#topics.delete(topic);
     this.#topicCache.fill(null);
+  }
+
+  /** Like `delete`, but keeps the queues that have later messages. */
+  deleteBefore(topic: string, bornAt: number): void {
+    const entry = this.topic(topic);
+    for (const queue of entry.queues.values()) if (queue.maxPhysicOffset <= bornAt) this.deleteQueue(queue);
+    this.#deletedAt.set(topic, bornAt);
+    entry.bornAt = bornAt;
   }
 
   /** Deletes one queue. Its next message gets offset 0. */

@@ -22,6 +22,7 @@ export function lookMessage(log: CommitLog, offset: number): Buffer | null {
 /**
  * Returns the newest `maxNum` records whose index hash matches `topic#key`, oldest first. Hash collisions are not
  * filtered out. As in Apache RocketMQ, a record that lists the key twice is returned twice.
+ * @param deletionOffset the log offset of the topic's last deletion, before which its records are dead
  */
 export function queryByKey(
   log: CommitLog,
@@ -31,6 +32,7 @@ export function queryByKey(
   maxNum: number,
   beginMs: number,
   endMs: number,
+  deletionOffset: number,
 ): Buffer[] {
   const found: { phyOffset: number; record: Buffer }[] = [];
   if (maxNum <= 0) return [];
@@ -41,7 +43,7 @@ export function queryByKey(
    */
   const left = new Map<number, number>();
   index.search(hash, beginMs, endMs, (phyOffset) => {
-    if (left.get(phyOffset) === 0) return true;
+    if (phyOffset < deletionOffset || left.get(phyOffset) === 0) return true;
     const record = lookMessage(log, phyOffset);
     if (record === null) return true;
     left.set(phyOffset, (left.get(phyOffset) ?? timesIndexed(record, indexKeyHash(hash))) - 1);

@@ -2,15 +2,14 @@
 //   response body {"messageQueueAssignments":[{"messageQueue":{"brokerName","queueId","topic"},"mode":"PULL"|"POP"},…]}; without
 //   the list the client keeps its queues
 // SET_MESSAGE_REQUEST_MODE (401)  body {"topic","consumerGroup","mode","popShareQueueNum"}
-// GET_ALL_MESSAGE_REQUEST_MODE (402), slave -> master  ext withOrderInfo (a Switchlab extension)
-//   response body: see request-modes.ts; when asked for also "consumerOrderInfo", see order-table.ts
+// GET_ALL_MESSAGE_REQUEST_MODE (402), slave -> master  response body: see request-modes.ts
 import { splitAddressesUntrimmed } from '../../../base/address.ts';
 import { SwitchlabError } from '../../../base/errors.ts';
 import { enumField, parseFields, textField } from '../../../remoting/bodies/fields.ts';
 import { RequestCode, ResponseCode } from '../../../remoting/codes.ts';
 import { decodeTopicRoute, getRouteinfoByTopic } from '../../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { encodeHeader } from '../../../remoting/header.ts';
-import type { ExtFields, RemotingCommand, ResponseInit } from '../../../remoting/types.ts';
+import type { RemotingCommand, ResponseInit } from '../../../remoting/types.ts';
 import { isLightQueue } from '../../../store/queues/light-queues.ts';
 import { jsonResponse, topicNotExistResponse } from '../../answers.ts';
 import type { Broker, RequestHandlersByCode } from '../../broker.ts';
@@ -22,21 +21,12 @@ import { readRequestMode, type RequestMode } from './request-modes.ts';
 
 const routeTimeoutMs = 3000;
 
-/**
- * The ext fields that a slave adds to GET_ALL_MESSAGE_REQUEST_MODE to get the state of orderly POP consumers as well,
- * which it needs after a failover.
- */
-export const orderInfoRequestFields: ExtFields = { withOrderInfo: 'true' };
-
 export function assignmentHandlers(broker: Broker): RequestHandlersByCode {
-  const { requestModes, orders } = broker;
+  const { requestModes } = broker;
   return {
     [RequestCode.QUERY_ASSIGNMENT]: (request) => assign(broker, request),
     [RequestCode.SET_MESSAGE_REQUEST_MODE]: (request) => setMode(broker, request),
-    [RequestCode.GET_ALL_MESSAGE_REQUEST_MODE]: ({ extFields }) => {
-      const asked = extFields?.withOrderInfo === orderInfoRequestFields.withOrderInfo;
-      return jsonResponse({ ...(asked ? { consumerOrderInfo: orders.fields() } : {}), ...requestModes.fields() });
-    },
+    [RequestCode.GET_ALL_MESSAGE_REQUEST_MODE]: () => jsonResponse(requestModes.fields()),
   };
 }
 

@@ -5,6 +5,8 @@ import { enumField, type BodyFields, fieldsOf, numberField, textField } from '..
 import type { ConfigFile } from '../../../base/config-file.ts';
 import type { ConfigFolder } from '../../config-files/config-folder.ts';
 import { type ConfigFileValue, writePrettyJson } from '../../config-files/pretty.ts';
+import type { Table, TableEntry } from '../../tables/table.ts';
+import type { TableSet } from '../../tables/table-set.ts';
 
 const modes = ['PULL', 'POP'] as const;
 
@@ -27,51 +29,64 @@ export function readRequestMode(fields: BodyFields): RequestMode {
   return { consumerGroup, mode, popShareQueueNum: numberField(fields, 'popShareQueueNum', 0), topic };
 }
 
+/** The entries in `messageRequestMode.json`, or in the response to request 402. Throws BODY_MALFORMED. */
+export function requestModeEntries({ messageRequestModeMap }: BodyFields): TableEntry[] {
+  return Object.entries(fieldsOf(messageRequestModeMap, 'messageRequestModeMap')).flatMap(([topic, groups]) =>
+    Object.entries(fieldsOf(groups, topic)).map(([group, mode]): TableEntry => [`${topic}@${group}`, mode]),
+  );
+}
+
 /** The message request modes (PULL or POP) that operators have set, by topic and group. */
-export class RequestModes {
-  readonly #file: ConfigFile;
-  #modes = new Map<string, Map<string, RequestMode>>();
+export class RequestModes implements Table {
+  readonly name = 'requestModes';
+  readonly file: ConfigFile;
+  readonly #tables: TableSet;
+  readonly #modes = new Map<string, RequestMode>();
 
   /** Loads the modes from `messageRequestMode.json`. Throws STORE_CORRUPT or BODY_MALFORMED. */
   constructor(folder: ConfigFolder) {
-    this.#file = folder.file('messageRequestMode.json');
-    const stored = this.#file.load();
-    if (stored !== null) this.#replaceModes(stored);
+    this.#tables = folder.tables;
+    this.file = folder.file('messageRequestMode.json');
+    for (const [key, mode] of requestModeEntries(this.file.load() ?? {})) this.take(key, mode);
+    folder.tables.open(this);
+  }
+
+  get size(): number {
+    return this.#modes.size;
   }
 
   get(topic: string, group: string): RequestMode | undefined {
-    return this.#modes.get(topic)?.get(group);
+    return this.#modes.get(`${topic}@${group}`);
   }
 
   set(mode: RequestMode): void {
-    const groups = this.#modes.get(mode.topic) ?? new Map<string, RequestMode>();
-    this.#modes.set(mode.topic, groups.set(mode.consumerGroup, mode));
-    this.#persist();
+    const key = `${mode.topic}@${mode.consumerGroup}`;
+    this.#modes.set(key, mode);
+    this.#tables.changed(this, [key]);
   }
 
   fields(): object {
-    const topics = Array.from(this.#modes, ([topic, groups]) => [topic, Object.fromEntries(groups)] as const);
+    const topics = Array.from(
+      Map.groupBy(this.#modes.values(), ({ topic }) => topic),
+      ([topic, modes]) => [topic, Object.fromEntries(modes.map((mode) => [mode.consumerGroup, mode]))] as const,
+    );
     return { messageRequestModeMap: Object.fromEntries(topics) };
   }
 
-  /** On a slave, replaces the table with the master's. Throws BODY_MALFORMED. */
-  replace(table: BodyFields): void {
-    const wasEmpty = this.#modes.size === 0;
-    this.#replaceModes(table);
-    // As in Apache RocketMQ, no file is created until a mode is set.
-    if (!wasEmpty || this.#modes.size > 0) this.#persist();
+  keys(): Iterable<string> {
+    return this.#modes.keys();
   }
 
-  #replaceModes({ messageRequestModeMap }: BodyFields): void {
-    const modes = new Map<string, Map<string, RequestMode>>();
-    for (const [topic, groups] of Object.entries(fieldsOf(messageRequestModeMap, 'messageRequestModeMap'))) {
-      const entries = Object.entries(fieldsOf(groups, topic));
-      modes.set(topic, new Map(entries.map(([group, mode]) => [group, readRequestMode(fieldsOf(mode, group))])));
-    }
-    this.#modes = modes;
+  entry(key: string): RequestMode | null {
+    return this.#modes.get(key) ?? null;
   }
 
-  #persist(): void {
-    this.#file.save(writePrettyJson(this.fields() as ConfigFileValue));
+  take(key: string, entry: unknown): void {
+    if (entry === null) this.#modes.delete(key);
+    else this.#modes.set(key, readRequestMode(fieldsOf(entry, key)));
+  }
+
+  text(): string {
+    return writePrettyJson(this.fields() as ConfigFileValue);
   }
 }
