@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
@@ -17,6 +17,7 @@ import { parseFastjson } from '../base/fastjson.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
 import { testBrokerSettings, sendFields, until } from '../broker/test-broker.fixture.ts';
 import { startBroker } from '../broker/start.ts';
+import { BrokerProcess, writeBrokerConfigFile } from './broker-process.fixture.ts';
 
 interface Group {
   readonly inSyncReplicas: readonly { readonly brokerId: number; readonly brokerAddress: string }[];
@@ -25,7 +26,12 @@ interface Group {
   readonly masterEpoch?: number;
 }
 
-/** A NameServer, a controller and one broker group, all running in this process. */
+export interface SpawnedBroker {
+  readonly process: BrokerProcess;
+  readonly address: string;
+}
+
+/** A NameServer, a controller and one broker group. All run in this process, except for spawned brokers. */
 export class Cluster {
   readonly client: RemotingClient = createRemotingClient({
     release: 'new',
@@ -36,6 +42,7 @@ export class Cluster {
   readonly warnings: string[] = [];
   readonly #folder = mkdtempSync(join(tmpdir(), 'controlled-'));
   readonly #brokers = new Map<string, RunningServer>();
+  readonly #processes: BrokerProcess[] = [];
   readonly #namesrv: TestNamesrv;
   readonly #controller: string;
   #controllerRunning: RunningServer | null = null;
@@ -53,6 +60,7 @@ export class Cluster {
 
   async #close(): Promise<void> {
     for (const broker of this.#brokers.values()) await broker.stop();
+    for (const process of this.#processes) await process[Symbol.asyncDispose]();
     await this.stopController();
     await this.client.close();
     await this.#namesrv[Symbol.asyncDispose]();
@@ -83,6 +91,31 @@ export class Cluster {
   async startBroker(name: string, more: Partial<BrokerConfig> = {}, defect: LabDefect | null = null): Promise<string> {
     const config = brokerConfig('new', {
       ...(await testBrokerSettings(join(this.#folder, name))),
+      ...this.#groupSettings,
+      ...more,
+    });
+    const warn: Log['warn'] = (fields, text) => this.warnings.push(`${text} ${JSON.stringify(fields)}`);
+    const log: Log = { ...silentLog, warn, child: () => log };
+    this.#brokers.set(name, await startBroker({ config, release: 'new', log, addressBook: directAddressBook, defect }));
+    return `127.0.0.1:${config.listenPort}`;
+  }
+
+  /** Starts a broker in a process of its own, which a test can pause or kill. A name keeps its store and settings. */
+  async spawnBroker(name: string, more: Partial<BrokerConfig> = {}): Promise<SpawnedBroker> {
+    const folder = join(this.#folder, name);
+    const file = join(folder, 'broker.conf');
+    if (!existsSync(file)) {
+      mkdirSync(folder);
+      const settings = Object.entries({ ...this.#groupSettings, ...more }).map(([key, value]) => [key, String(value)]);
+      await writeBrokerConfigFile(folder, Object.fromEntries(settings) as Record<string, string>);
+    }
+    const process = new BrokerProcess('new', file);
+    this.#processes.push(process);
+    return { process, address: (await process.ready()).remoting! };
+  }
+
+  get #groupSettings(): Partial<BrokerConfig> {
+    return {
       namesrvAddr: this.#namesrv.address,
       enableControllerMode: true,
       controllerAddr: this.#controller,
@@ -90,12 +123,7 @@ export class Cluster {
       syncBrokerMetadataPeriod: 500,
       syncControllerMetadataPeriod: 500,
       brokerHeartbeatInterval: 200,
-      ...more,
-    });
-    const warn: Log['warn'] = (fields, text) => this.warnings.push(`${text} ${JSON.stringify(fields)}`);
-    const log: Log = { ...silentLog, warn, child: () => log };
-    this.#brokers.set(name, await startBroker({ config, release: 'new', log, addressBook: directAddressBook, defect }));
-    return `127.0.0.1:${config.listenPort}`;
+    };
   }
 
   async stopBroker(name: string): Promise<void> {

@@ -9,6 +9,7 @@ import type { Readable } from 'node:stream';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { directAddressBook } from '../base/address.ts';
+import { freePort } from '../base/free-port.fixture.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode } from '../remoting/codes.ts';
@@ -181,6 +182,30 @@ controllerDLegerPeers=n0-127.0.0.1:${port}\ncontrollerStorePath=${folder}/contro
   assert.match(namesrv.out, /^The ControllerManager boot success\. serializeType=JSON$/m);
   namesrv.kill('SIGINT');
   assert.equal((await namesrv.finished()).code, 0);
+});
+
+test("an update of an embedded controller's settings survives a restart", async () => {
+  const controller = `127.0.0.1:${await freePort()}`;
+  const listenPort = await freePort();
+  const file = confFile(
+    'updated.conf',
+    `listenPort=${listenPort}\nenableControllerInNamesrv=true\ncontrollerDLegerGroup=g\ncontrollerDLegerSelfId=n0\n` +
+      `controllerDLegerPeers=n0-${controller}\ncontrollerStorePath=${join(folder, 'updated')}\n`,
+  );
+  const askOnce = async (code: number, body: string) => {
+    const server = new Process(['-c', file], home);
+    const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
+    try {
+      assert.equal((await server.ready()).remoting, `127.0.0.1:${listenPort}`);
+      return await client.invoke(controller, { code, body: Buffer.from(body) }, deadlineMs);
+    } finally {
+      await client.close();
+      server.kill('SIGKILL');
+      await server.finished();
+    }
+  };
+  assert.equal((await askOnce(RequestCode.UPDATE_CONTROLLER_CONFIG, 'electMasterMaxRetryCount=7\n')).code, 0);
+  assert.match(String((await askOnce(RequestCode.GET_CONTROLLER_CONFIG, '')).body), /^electMasterMaxRetryCount=7$/m);
 });
 
 test('-D options in JAVA_OPT_EXT configure TLS', async () => {

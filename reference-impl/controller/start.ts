@@ -15,7 +15,7 @@ import {
   controllerMembers,
   controllerServerKeys,
 } from '../config/controller.ts';
-import { createLiveConfig } from '../config/live.ts';
+import { alsoSavedTo, createLiveConfig } from '../config/live.ts';
 import { raftHeartbeatOverrideMs, raftTimings } from '../dledger/timings.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { createRemotingServer } from '../remoting/server.ts';
@@ -34,10 +34,12 @@ export interface ControllerOptions {
   readonly log: Log;
   readonly addressBook: AddressBook;
   /**
-   * The path of the configuration file given with `-c`, or '' if there is none. The controller never writes this file:
-   * it saves configuration updates to `configStorePath`, which it never reads.
+   * The path of the configuration file given with `-c`, or '' if there is none. The controller saves configuration
+   * updates to `configStorePath`, which it never reads.
    */
   readonly configFile?: string;
+  /** Whether the controller runs in a NameServer. It then saves its updates to `configFile` too, as the NameServer does. */
+  readonly isEmbedded?: boolean;
   /** The TLS settings of the controller's server and client. By default only plaintext connections are used. */
   readonly tls?: ProcessTls;
 }
@@ -98,7 +100,7 @@ async function startLocked(options: LockedOptions): Promise<RunningServer> {
     plausible: isDecodableEventBody,
   });
   const { port } = parseAddress(members.selfAddress);
-  const settings = createLiveConfig(
+  const live = createLiveConfig(
     controllerServerKeys,
     'new',
     { ...config, listenPort: port },
@@ -106,6 +108,7 @@ async function startLocked(options: LockedOptions): Promise<RunningServer> {
     log,
     configFile,
   );
+  const settings = options.isEmbedded === true && configFile ? alsoSavedTo(configFile, live, log) : live;
   const client = createRemotingClient({ release: 'new', log, addressBook, tls: tls?.client });
   const server = createRemotingServer({
     release: 'new',

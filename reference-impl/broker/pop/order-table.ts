@@ -71,7 +71,8 @@ export class OrderlyPopTable implements Table {
     for (const [key, queues] of this.#queues) {
       const [topic = '', group = ''] = key.split('@');
       for (const [queueId, { lastConsumeMs }] of queues) {
-        if (nowMs - lastConsumeMs > unusedEntryMaxMs || !isKnown(topic, group, queueId)) this.clear(group, topic, queueId);
+        if (nowMs - lastConsumeMs > unusedEntryMaxMs || !isKnown(topic, group, queueId))
+          this.clear(group, topic, queueId);
       }
       if (queues.size === 0) this.#queues.delete(key);
     }

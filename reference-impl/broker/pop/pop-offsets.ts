@@ -25,7 +25,13 @@ const rolled = propertyPattern('TIMER_ROLL_TIMES');
 export interface PopOffsetsOptions {
   readonly store: Pick<
     MessageStore,
-    'getMessages' | 'maxOffsetInQueue' | 'storeTimestampAt' | 'offsetByTime' | 'confirmOffset' | 'maxPhyOffset'
+    | 'deletionOffset'
+    | 'getMessages'
+    | 'maxOffsetInQueue'
+    | 'storeTimestampAt'
+    | 'offsetByTime'
+    | 'confirmOffset'
+    | 'maxPhyOffset'
   >;
   readonly offsets: Pick<OffsetTable, 'query' | 'commit' | 'hasReset'>;
 }
@@ -111,7 +117,8 @@ export class PopOffsets {
       const id = idOf(group, topic, queueId);
       if (timerOffset >= 0) offsets.commit(CHECKPOINT_MARKER_GROUP, WHEEL_TOPIC, 0, timerOffset + 1);
       if (this.#ahead.get(id) !== position) continue;
-      if (!offsets.hasReset(group, topic, queueId)) offsets.commit(group, topic, queueId, next);
+      const isDeleted = move.endOffset > 0 && move.endOffset <= store.deletionOffset(topic);
+      if (!isDeleted && !offsets.hasReset(group, topic, queueId)) offsets.commit(group, topic, queueId, next);
       if (position.next === next) this.#ahead.delete(id);
     }
   }
@@ -161,13 +168,14 @@ export class PopOffsets {
   }
 
   #replayRecord(record: Buffer): void {
-    const { properties, body } = decodeRecord(record);
+    const { properties, body, physicalOffset } = decodeRecord(record);
     const isCheckPoint =
       findProperty(properties, tags) === CheckPointTag.CHECK_POINT &&
       findProperty(properties, realTopic)?.startsWith(REVIVE_TOPIC_PREFIX) === true &&
       findProperty(properties, rolled) === undefined;
     const checkPoint = isCheckPoint ? readCheckPoint(body, '') : null;
-    if (checkPoint !== null) this.#advancePast(checkPoint);
+    if (checkPoint === null || physicalOffset < this.#options.store.deletionOffset(checkPoint.topic)) return;
+    this.#advancePast(checkPoint);
   }
 
   #advancePast({ group, topic, queueId, offsets: handedOut }: CheckPoint): void {

@@ -126,3 +126,12 @@ test('after a kill, deliveries since the last saved progress are not repeated', 
   assert.deepEqual(service.progress(), [{ level: 1, delivered: 4, max: 4 }]);
   await store.close();
 });
+
+test('a delayed message goes with its topic, and a later one reaches the new topic', async (t) => {
+  const { store, put, tick } = await scheduled(t);
+  put();
+  assertAppended(store.appendChange({ deletedTopic: 'TopicA' }, testMessage().storeHost));
+  put();
+  tick();
+  assert.equal(store.maxOffsetInQueue('TopicA', 0), 1);
+});

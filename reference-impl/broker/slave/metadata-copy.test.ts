@@ -23,7 +23,7 @@ import { type TestBroker, startTestBroker, testBrokerSettings, sendFields, until
 import { LoggedChanges } from '../tables/logged-changes.ts';
 import { newTopicConfig } from '../topics/topic-config.ts';
 import { SlaveMetadataCopier } from './metadata-copy.ts';
-import { adminChanges, keptQueueFields, topicFields, readTopicTable } from './operator-changes.fixture.ts';
+import { makeAdminChanges, readGroupTable, topicFields, readTopicTable } from './operator-changes.fixture.ts';
 
 async function table(lab: TestBroker, code: number): Promise<Record<string, Record<string, unknown>>> {
   const { body } = await lab.ask(code);
@@ -233,16 +233,7 @@ async function pair(t: TestContext): Promise<{ master: TestBroker; slave: TestBr
 
 test('an admin change is on the slave by the time it is acknowledged, and survives a failover', async (t) => {
   const { master, slave } = await pair(t);
-  for (const { what, code, ext, body, look, wanted } of adminChanges) {
-    if (code === RequestCode.INVOKE_BROKER_TO_RESET_OFFSET) {
-      for (let i = 0; i < 4; i++) assert.equal((await master.send('Kept')).code, 0);
-      for (const consumerGroup of ['G', 'H'])
-        await master.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...keptQueueFields, consumerGroup, commitOffset: '4' });
-    }
-    const answer = await master.ask(code, ext, body && JSON.stringify(body));
-    assert.equal(answer.code, ResponseCode.SUCCESS, `${what}: ${answer.remark}`);
-    assert.deepEqual(await look(slave), wanted, what);
-  }
+  await makeAdminChanges(master, async ({ what, look, wanted }) => assert.deepEqual(await look(slave), wanted, what));
   await master.stop();
   await until(
     async () => (await slave.send('Kept', '', { queueId: 7 })).code === 0,
@@ -252,6 +243,17 @@ test('an admin change is on the slave by the time it is acknowledged, and surviv
   const pulled = await slave.pull('Kept', 0, 4, { consumerGroup: 'G' });
   assert.equal(pulled.code, ResponseCode.PULL_OFFSET_MOVED, 'a consumer that is online hears of the reset');
   assert.equal(pulled.extFields!.nextBeginOffset, '1');
+});
+
+test("a slave's own change gives way to the master's tables", async (t) => {
+  const { slave } = await pair(t);
+  const creation = await slave.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"Stray"}');
+  assert.equal(creation.code, 0);
+  assert.equal((await slave.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topicFields('First', 5))).code, 0);
+  await until(
+    async () => !('Stray' in (await readGroupTable(slave))) && (await readTopicTable(slave)).First?.readQueueNums === 1,
+    () => 'the slave keeps its own changes',
+  );
 });
 
 /** Creates a slave of a mock master that serves `tables` by request code, without Switchlab's extensions. */

@@ -21,7 +21,10 @@ export const operatorRequests: ReadonlyMap<number, IsChange> = new Map<number, I
   [RequestCode.UPDATE_AND_GET_GROUP_FORBIDDEN, (_, { extFields }) => extFields?.readable !== undefined],
   [RequestCode.DELETE_SUBSCRIPTIONGROUP, always],
   [RequestCode.SET_MESSAGE_REQUEST_MODE, always],
-  [RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, ({ release, config }) => release === 'new' && config.useServerSideResetOffset],
+  [
+    RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
+    ({ release, config }) => release === 'new' && config.useServerSideResetOffset,
+  ],
   [RequestCode.CLONE_GROUP_OFFSET, always],
   [RequestCode.UPDATE_CONSUMER_OFFSET, setsOffsetBack],
   [RequestCode.UPDATE_COLD_DATA_FLOW_CTR_CONFIG, always],

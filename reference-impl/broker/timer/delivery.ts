@@ -147,6 +147,10 @@ export class TimerDelivery {
     if (!rolls && outMs > this.readMs) return 'MISSING';
     const realTopic = properties.get(PropertyName.REAL_TOPIC) ?? '';
     if (!rolls && slot.isRecalled(realTopic, properties.get(PropertyName.UNIQ_KEY))) return 'DONE';
+    if (message.physicalOffset < store.deletionOffset(realTopic)) {
+      files.metrics.add(realTopic, -1, nowMs);
+      return 'DONE';
+    }
     const next = dequeuedMessage(message, properties, { rolls, enqueueMs: unit.writeMs, nowMs }, release);
     if (message.physicalOffset < this.#takeOverOffset) {
       const sinceMs = Math.max(message.storeTimestamp, Math.min(outMs, unit.slotMs));

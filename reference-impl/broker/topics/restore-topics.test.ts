@@ -90,3 +90,14 @@ test('a new master does not restore a topic whose deletion it has copied, unless
   restoreTopicsFromLog(broker);
   assert.notEqual(broker.topics.get('Orders'), undefined);
 });
+
+test('a new master does not restore queues whose messages are older than a change in the log', async (t) => {
+  const broker = await brokerWithMessages(t);
+  broker.topics.put(newTopicConfig('Orders', 4));
+  broker.store.appendChange({ entries: '{}' }, host);
+  broker.store.writeNow();
+  broker.store.setConfirmOffset(broker.store.maxPhyOffset);
+  restoreTopicsFromLog(broker);
+  assert.equal(broker.topics.get('Orders')!.readQueueNums, 4);
+  assert.equal(broker.topics.get('rmq_sys_CHANGES'), undefined);
+});

@@ -36,6 +36,11 @@ export function commitTransaction(
   if (acknowledgements.full) return overloadResponse;
   const message = toCommittedMessage(half, broker.storeHost);
   if (message === null) return commitRefusal(appendRefusal(broker, 'MESSAGE_ILLEGAL'));
+  if (half.physicalOffset < broker.store.deletionOffset(message.topic)) {
+    // The message was sent to a topic that has been deleted since, and goes with it.
+    transactions.end(half, 'ROLLBACK');
+    return committed;
+  }
   const placed = storeMessage(broker, message);
   if ('refusal' in placed) return commitRefusal(placed.refusal);
   transactions.end(half, 'COMMIT');

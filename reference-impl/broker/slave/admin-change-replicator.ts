@@ -1,16 +1,20 @@
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { RequestHandler, ResponseInit } from '../../remoting/types.ts';
 import { type Broker, canBeElected, isSlave, type RequestHandlersByCode } from '../broker.ts';
-import { SendAcknowledger } from '../send/acknowledgements.ts';
+import type { BrokerRole } from '../role/types.ts';
+import { type AcknowledgedWhen, SendAcknowledger } from '../send/acknowledgements.ts';
 import type { PendingWrite } from '../send/pending-sends.ts';
-import type { LoggedChanges } from './logged-changes.ts';
-import { operatorRequests } from './operator-requests.ts';
-import type { TableKeys } from './table.ts';
+import type { LoggedChanges } from '../tables/logged-changes.ts';
+import { operatorRequests } from '../tables/operator-requests.ts';
+import type { TableKeys } from '../tables/table.ts';
 
 interface PendingChange extends PendingWrite {
   /** Receives the reason why the change is not safe, or null. */
   readonly settle: (failure: string | null) => void;
 }
+
+/** How long a change waits for in-sync slaves that the settings do not require. It then succeeds without them. */
+const spareSlavesTimeoutMs = 1000;
 
 const notOnDisk = 'this broker could not write it to its disk';
 const notOnReplicas = 'the replicas have not acknowledged it';
@@ -19,21 +23,25 @@ const notOnReplicas = 'the replicas have not acknowledged it';
  * Gives an operator's change the guarantee of a message. It succeeds once it is durable in the journal. A master that
  * can be replaced also appends it to the commit log, and waits for that record as it does for a send.
  */
-export class OperatorChanges {
-  readonly acknowledgements: SendAcknowledger<PendingChange>;
+export class AdminChangeReplicator {
+  readonly #required: SendAcknowledger<PendingChange>;
+  readonly #spare: SendAcknowledger<PendingChange>;
   readonly #broker: Broker;
   readonly #logged: LoggedChanges;
 
   constructor(broker: Broker, logged: LoggedChanges) {
     this.#broker = broker;
     this.#logged = logged;
-    this.acknowledgements = new SendAcknowledger<PendingChange>({
-      config: () => broker.config,
-      store: broker.store,
-      role: broker.role,
-      answer: ({ settle }, code) => settle(failureOf(code)),
-      refuse: ({ settle }) => settle(notOnReplicas),
-    });
+    const { role } = broker;
+    // A group that is short of replicas refuses sends, but its operator must be able to prepare it. A change is safe
+    // once every replica that can be elected has it, however few they are.
+    this.#required = acknowledger(broker, () => Math.max(role.replicatedOffset, inSyncOffset(role)));
+    this.#spare = acknowledger(broker, () => inSyncOffset(role), spareSlavesTimeoutMs);
+  }
+
+  /** The caller reports progress, role changes and time to these. */
+  get acknowledgers(): readonly SendAcknowledger<PendingChange>[] {
+    return [this.#required, this.#spare];
   }
 
   wrap(handlers: RequestHandlersByCode): RequestHandlersByCode {
@@ -62,11 +70,9 @@ export class OperatorChanges {
   }
 
   #refusal(): string | null {
-    const { role, store } = this.#broker;
     if (isSlave(this.#broker)) return null;
-    if (!store.writeable) return 'the store takes no more writes';
-    if (this.acknowledgements.full) return 'too many changes are waiting';
-    if (canBeElected(this.#broker) && role.refusal() !== null) return 'fewer replicas than minInSyncReplicas are in sync';
+    if (!this.#broker.store.writeable) return 'the store takes no more writes';
+    if (this.#required.full || this.#spare.full) return 'too many changes are waiting';
     return null;
   }
 
@@ -83,17 +89,46 @@ export class OperatorChanges {
    * its first attempt is still not replicated.
    */
   async #inLog(keys: TableKeys): Promise<string | null> {
-    const { store, clock } = this.#broker;
     if (isSlave(this.#broker)) return null;
     const isReplicated = canBeElected(this.#broker);
     if (isReplicated && !this.#logged.append(keys)) return 'the commit log has refused it';
     this.#logged.saveOffset();
-    return await new Promise((settle) => {
+    if (!isReplicated) return await this.#waitFor(this.#required, 'flushed');
+    const onSpareSlaves = this.#waitFor(this.#spare, 'replicated');
+    const failure = await this.#waitFor(this.#required, 'replicated');
+    if (failure === null) await onSpareSlaves;
+    return failure;
+  }
+
+  #waitFor(acknowledgements: SendAcknowledger<PendingChange>, when: AcknowledgedWhen): Promise<string | null> {
+    const { store, clock } = this.#broker;
+    return new Promise((settle) => {
       const pending = { endOffset: store.maxPhyOffset, sinceMs: clock.nowMs(), code: ResponseCode.SUCCESS, settle };
-      this.acknowledgements.wait(pending, isReplicated ? 'replicated' : 'flushed');
-      this.acknowledgements.release();
+      acknowledgements.wait(pending, when);
+      acknowledgements.release();
     });
   }
+}
+
+/** The offset that every member of the SyncStateSet has. With DLedger, a majority decides who can be elected. */
+function inSyncOffset({ ha, replicatedOffset }: BrokerRole): number {
+  return ha !== null && 'allAckOffset' in ha ? ha.allAckOffset : replicatedOffset;
+}
+
+function acknowledger(
+  broker: Broker,
+  replicatedOffset: () => number,
+  slaveTimeout?: number,
+): SendAcknowledger<PendingChange> {
+  return new SendAcknowledger<PendingChange>({
+    config: () => broker.config,
+    store: broker.store,
+    role: broker.role,
+    replicatedOffset,
+    slaveTimeout,
+    answer: ({ settle }, code) => settle(failureOf(code)),
+    refuse: ({ settle }) => settle(notOnReplicas),
+  });
 }
 
 function failureOf(code: number): string | null {
