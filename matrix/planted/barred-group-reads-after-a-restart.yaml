@@ -2,10 +2,9 @@ harm: A consumer group that an operator barred from a topic reads it again after
 changes:
   - file: reference-impl/broker/groups/group-table.ts
     from: |-
-      this.#barred.replace(stored.forbiddenTable);
-          if (version
+      this.#barred.replace(name, forbidden);
     to: |-
-      if (version
+      this.#barred.replace(name, []);
 noticedBy:
   - read-permission-survives-restart
 says: the group may read

@@ -3,15 +3,11 @@ changes:
   - file: reference-impl/config/live.ts
     from: |-
       current = Object.freeze({ ...current, ...values });
-            if (file === '') return;
-            try {
-              const text = `${stringify(entries(), { keySep: '=', lineWidth: null })}\n`;
+            if (file !== '') save(file, entries, log);
     to: |-
       const lines = entries();
             current = Object.freeze({ ...current, ...values });
-            if (file === '') return;
-            try {
-              const text = `${stringify(lines, { keySep: '=', lineWidth: null })}\n`;
+            if (file !== '') save(file, () => lines, log);
 noticedBy:
   - features/operation/running-brokers.feature
 proves: [CTL-OPS-07]

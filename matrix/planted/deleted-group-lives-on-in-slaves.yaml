@@ -2,9 +2,10 @@ harm: After a failover a consumer group that was deleted has its offsets again. 
 changes:
   - file: reference-impl/broker/offsets/offset-table.ts
     from: |-
-      this.#deleted.add(key);
-          if (this.#deleted.size
+      this.#remove(key);
+          this.#tables.changed(this, [key]);
     to: |-
-      if (this.#deleted.size
+      this.#remove(key);
+          this.#tables.changed(this, []);
 noticedBy:
   - master-replaced/killed

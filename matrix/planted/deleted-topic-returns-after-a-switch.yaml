@@ -2,11 +2,13 @@ harm: "A topic that an operator deleted is there again after a switch: producers
 changes:
   - file: reference-impl/broker/topics/topic-table.ts
     from: |-
-      this.#recent.add(from, [...topics.map(({ topicName }) => topicName), ...deleted]);
+      this.#save([topic]);
     to: |-
-      this.#recent.add(
-            from,
-            topics.map(({ topicName }) => topicName),
-          );
+      this.#save([]);
+  - file: reference-impl/broker/topics/deletion.ts
+    from: |-
+      if (isSlave(broker)) store.deleteTopic(topic);
+    to: |-
+      if (topic !== changesTopic) store.deleteTopic(topic);
 noticedBy:
   - master-replaced/killed

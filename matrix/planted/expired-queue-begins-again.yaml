@@ -2,7 +2,7 @@ harm: A new replica starts a queue whose messages have expired at offset 0, and 
 changes:
   - file: reference-impl/broker/slave/metadata-copy.ts
     from: |-
-      adoptQueueEnds(readQueueEnds(queueEnds))
+      adoptQueueEnds(queueEnds)
     to: |-
       adoptQueueEnds([])
 noticedBy:

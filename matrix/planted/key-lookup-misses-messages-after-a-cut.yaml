@@ -2,20 +2,10 @@ harm: "An operator who looks for a message by its key or id does not find it, al
 changes:
   - file: reference-impl/store/message-store.ts
     from: |-
-      const { log, queues, index, dispatcher, checkpoint } = this.#parts;
-          checkpoint.lowered++;
-          this.#disk.run(() => {
-            log.truncateTo(offset);
-            queues.truncateTo(offset);
+      queues.truncateTo(offset);
             index.reindexFrom(offset);
-          });
     to: |-
-      const { log, queues, dispatcher, checkpoint } = this.#parts;
-          checkpoint.lowered++;
-          this.#disk.run(() => {
-            log.truncateTo(offset);
-            queues.truncateTo(offset);
-          });
+      queues.truncateTo(offset);
 noticedBy:
   - features/election/candidates.feature
 missed: Only an unclean election cuts off what is in the index, and the former master has to lead again after it.

@@ -3,9 +3,9 @@ changes:
   - file: reference-impl/broker/offsets/offset-table.ts
     from: |-
       queues.set(id, offset);
-          this.#changed = true;
+          this.#tables.changed(this, [key]);
     to: |-
-      if (offset > (queues.get(id) ?? -1)) this.#changed = true;
+      if (offset > (queues.get(id) ?? -1)) this.#tables.changed(this, [key]);
           queues.set(id, offset);
 noticedBy:
   - old-sync-master-loses-slave

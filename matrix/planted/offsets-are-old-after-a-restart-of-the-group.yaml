@@ -1,10 +1,10 @@
 harm: "After all brokers of a group were restarted its consumers begin where they were long ago, or at the very beginning, and get everything again."
 changes:
-  - file: reference-impl/broker/offsets/offset-table.ts
+  - file: reference-impl/broker/tables/table-set.ts
     from: |-
-      queues.set(id, offset);
-          this.#changed = true;
+      addKeys(this.#unjournalled, table.name, keys);
     to: |-
-      queues.set(id, offset);
+      if (table.name === 'offsets') return;
+          addKeys(this.#unjournalled, table.name, keys);
 noticedBy:
   - features/replication/epochs.feature

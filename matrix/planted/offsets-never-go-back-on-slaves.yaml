@@ -2,9 +2,15 @@ harm: An operator sets a group back, the master fails, and the replay is skipped
 changes:
   - file: reference-impl/broker/offsets/offset-table.ts
     from: |-
-      for (const [queueId, offset] of Object.entries(queues as object)) known.set(Number(queueId), Number(offset));
+      this.#committed.set(key, readQueues(committed));
     to: |-
-      for (const [queueId, offset] of Object.entries(queues as object)) known.set(Number(queueId), Math.max(known.get(Number(queueId)) ?? -1, Number(offset)));
+      const known = this.#committed.get(key);
+          this.#committed.set(key, new Map(Array.from(readQueues(committed), ([id, offset]) => [id, Math.max(known?.get(id) ?? -1, offset)])));
+  - file: reference-impl/broker/offsets/offset-table.ts
+    from: |-
+      known.set(queueId, offset);
+    to: |-
+      known.set(queueId, Math.max(known.get(queueId) ?? -1, offset));
 noticedBy:
   - features/replication/group-progress.feature
 says: an operator had

@@ -2,9 +2,10 @@ harm: All consumer groups begin anew after an upgrade.
 changes:
   - file: reference-impl/broker/offsets/offset-table.ts
     from: |-
-      this.merge(stored.offsetTable, stored.lmqOffsetTable);
+      const resets = offsetsByKey(stored.pendingResets, null);
     to: |-
-      if (release === 'new' && readDataVersion(stored.dataVersion, 'new') === null) return; this.merge(stored.offsetTable, stored.lmqOffsetTable);
+      if (this.#release === 'new' && readDataVersion(stored.dataVersion, 'new') === null) return;
+          const resets = offsetsByKey(stored.pendingResets, null);
 noticedBy:
   - upgrade-two-groups
 says: offset of the consumer group

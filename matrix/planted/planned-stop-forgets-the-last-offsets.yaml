@@ -2,10 +2,15 @@ harm: After a planned stop of consumers and brokers, consumers get the messages 
 changes:
   - file: reference-impl/broker/running-broker.ts
     from: |-
-      const { topics, groups, offsets, filters, schedule, timer } = this.#broker;
-          for (const table of [topics, groups, offsets, filters, schedule, timer, ...this.#services]) table.persist();
+      of [offsets, filters, schedule,
     to: |-
-      const { topics, groups, filters, schedule, timer } = this.#broker;
-          for (const table of [topics, groups, filters, schedule, timer, ...this.#services]) table.persist();
+      of [filters, schedule,
+  - file: reference-impl/broker/tables/table-set.ts
+    from: |-
+      this.#logOffset = undefined;
+    to: |-
+      this.#logOffset = undefined;
+          this.#unjournalled.delete('offsets');
+          for (const table of this.#journalled) if (table.name === 'offsets') this.#journalled.delete(table);
 noticedBy:
   - features/operation/running-brokers.feature

@@ -2,14 +2,15 @@ harm: "Consumers that start or rebalance after a switch are sent back to where t
 changes:
   - file: reference-impl/broker/slave/metadata-copy.ts
     from: |-
-      offsets.merge(fieldsOf(offsetTable, 'offsetTable'), lmqOffsetTable);
-          const version = readDataVersion(dataVersion, 'new');
-          if (version !== null) offsets.version.assign(version);
+      this.#take(changes);
     to: |-
-      const version = readDataVersion(dataVersion, 'new');
-          if (version === null || offsets.version.equals(version)) return;
-          offsets.merge(fieldsOf(offsetTable, 'offsetTable'), lmqOffsetTable);
-          offsets.version.assign(version);
+      this.#take(changes.offsets?.isWhole ? changes : { ...changes, offsets: undefined });
+  - file: reference-impl/broker/slave/metadata-copy.ts
+    from: |-
+      resetCheckpointMarker(offsets);
+    to: |-
+      if (offsets.version.equals(readDataVersion(dataVersion, 'new') ?? offsets.version)) return;
+          resetCheckpointMarker(offsets);
 noticedBy:
   - features/replication/group-progress.feature
 proves: [CTL-OPS-08, CTL-REG-21]

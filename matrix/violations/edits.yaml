@@ -320,18 +320,24 @@ slave-that-was-behind-is-never-elected:
 
 broker-loses-topics:
   - file: reference-impl/broker/topics/topic-table.ts
-    from: if (stored !== null) this.#take(
-    to: if (stored !== null && !($when)) this.#take(
+    from: folder.tables.open(this);
+    to: |-
+      folder.tables.open(this);
+      if ($when) this.#topics.clear();
 
 broker-loses-groups:
   - file: reference-impl/broker/groups/group-table.ts
-    from: if (stored !== null) this.#take(
-    to: if (stored !== null && !($when)) this.#take(
+    from: folder.tables.open(this);
+    to: |-
+      folder.tables.open(this);
+      if ($when) for (const name of this.keys()) this.take(name, null);
 
 broker-loses-offsets:
   - file: reference-impl/broker/offsets/offset-table.ts
-    from: if (stored === null) return;
-    to: if (stored === null || ($when)) return;
+    from: folder.tables.open(this);
+    to: |-
+      folder.tables.open(this);
+      if ($when) for (const key of [...this.keys()]) this.take(key, null);
 
 broker-refuses-emptied-store:
   - file: reference-impl/store/open.ts

@@ -50,9 +50,9 @@ CTL-DEP-07:
             };
             const namesrv = await startNamesrv({ ...context, config: config.namesrv, isReady: () => isReady });
       - file: reference-impl/bin/mqnamesrv.ts
-        from: "startController({ ...context, config: config.controller });"
+        from: "startController({ ...context, config: config.controller, isEmbedded: true });"
         to: |-
-          startController({ ...context, config: config.controller, onLeader });
+          startController({ ...context, config: config.controller, isEmbedded: true, onLeader });
       - file: reference-impl/namesrv/start.ts
         from: "  readonly clock?: Clock;"
         to: "  readonly clock?: Clock;\n  readonly isReady?: () => boolean;"

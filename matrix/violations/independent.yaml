@@ -239,10 +239,11 @@ CTL-CMP-13:
     harm: "In controller mode slaves do not copy the master's subscription groups, so without autoCreateSubscriptionGroup a consumer of a group that was created on the master is refused after a failover."
     changes:
       - file: reference-impl/broker/slave/metadata-copy.ts
-        from: "if (version === null || groups.version.equals(version)) return;"
-        to: |-
-          if (version === null || groups.version.equals(version)) return;
-              if (this.#broker.role.controllerBrokerId !== null) return;
+        from: "folder.tables.take(changes);"
+        to: "folder.tables.take(this.#broker.role.controllerBrokerId === null ? changes : { ...changes, groups: undefined });"
+      - file: reference-impl/broker/tables/logged-changes.ts
+        from: "folder.tables.take(changes);"
+        to: "folder.tables.take(this.#broker.role.controllerBrokerId === null ? changes : { ...changes, groups: undefined });"
 
 CTL-UPG-16:
   shorter-old-slave-never-joins:
