@@ -20,7 +20,7 @@ const billing = { consumerGroup: 'billing', topic: 'Orders', queueId: '0' };
 type Replica = SpawnedBroker & AskedBroker;
 
 async function spawn(cluster: Cluster, name: string, settings: Partial<BrokerConfig> = {}): Promise<Replica> {
-  const spawned = await cluster.spawnBroker(name, { autoCreateTopicEnable: false, ...settings });
+  const spawned = await cluster.spawnBroker(name, settings);
   const ask: AskedBroker['ask'] = (code, extFields = null, body = '') =>
     cluster.client.invoke(spawned.address, { code, extFields, body: Buffer.from(body) }, deadlineMs);
   return { ...spawned, ask };

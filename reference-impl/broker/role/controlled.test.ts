@@ -91,7 +91,7 @@ test('a consumer misses no new message after a failover that lost messages which
   assert.equal(String(bodyOf(await cluster.record(two, 1))), 'new');
 });
 
-test("a slave resets its mark of POP checkpoints when it copies its master's offsets, which can be older", async (t) => {
+test("a slave drops its mark of POP checkpoints when it copies its master's offsets, which can be older", async (t) => {
   const cluster = await Cluster.start(t);
   await cluster.startController();
   await cluster.startBroker('one');
@@ -101,7 +101,7 @@ test("a slave resets its mark of POP checkpoints when it copies its master's off
   const table = async () =>
     (await cluster.client.invoke(two, { code: RequestCode.GET_ALL_CONSUMER_OFFSET }, 5000)).body;
   await until(
-    async () => String(await table()).includes(`@${CHECKPOINT_MARKER_GROUP}":{0:0}`),
+    async () => !String(await table()).includes(CHECKPOINT_MARKER_GROUP),
     () => 'the mark stays',
   );
 });

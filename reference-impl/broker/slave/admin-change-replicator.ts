@@ -13,7 +13,7 @@ interface PendingChange extends PendingWrite {
   readonly settle: (failure: string | null) => void;
 }
 
-/** How long a change waits for in-sync slaves that the settings do not require. It then succeeds without them. */
+/** How long a change waits for connected in-sync slaves that the settings do not require. It then succeeds. */
 const spareSlavesTimeoutMs = 1000;
 
 const notOnDisk = 'this broker could not write it to its disk';
@@ -36,7 +36,7 @@ export class AdminChangeReplicator {
     // A group that is short of replicas refuses sends, but its operator must be able to prepare it. A change is safe
     // once every replica that can be elected has it, however few they are.
     this.#required = acknowledger(broker, () => Math.max(role.replicatedOffset, inSyncOffset(role)));
-    this.#spare = acknowledger(broker, () => inSyncOffset(role), spareSlavesTimeoutMs);
+    this.#spare = acknowledger(broker, () => connectedInSyncOffset(role), spareSlavesTimeoutMs);
   }
 
   /** The caller reports progress, role changes and time to these. */
@@ -113,6 +113,12 @@ export class AdminChangeReplicator {
 /** The offset that every member of the SyncStateSet has. With DLedger, a majority decides who can be elected. */
 function inSyncOffset({ ha, replicatedOffset }: BrokerRole): number {
   return ha !== null && 'allAckOffset' in ha ? ha.allAckOffset : replicatedOffset;
+}
+
+function connectedInSyncOffset({ ha, replicas }: BrokerRole): number {
+  if (ha === null || !('syncStateSet' in ha)) return Infinity;
+  const members = replicas.filter(({ brokerId }) => ha.syncStateSet.members.has(brokerId));
+  return Math.min(...members.map(({ ackOffset }) => ackOffset));
 }
 
 function acknowledger(

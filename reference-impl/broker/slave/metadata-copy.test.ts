@@ -12,6 +12,7 @@ import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { controllerConfig } from '../../config/controller.ts';
 import { startController } from '../../controller/start.ts';
 import { encodeBatch } from '../../message/batch.ts';
+import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 import { startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
@@ -20,6 +21,7 @@ import { jsonResponse } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
 import { type TestBroker, startTestBroker, testBrokerSettings, sendFields, until } from '../test-broker.fixture.ts';
+import { CHECKPOINT_MARKER_GROUP } from '../pop/pop-offsets.ts';
 import { LoggedChanges } from '../tables/logged-changes.ts';
 import { newTopicConfig } from '../topics/topic-config.ts';
 import { SlaveMetadataCopier } from './metadata-copy.ts';
@@ -320,6 +322,18 @@ test('a slave deletes no topics or groups based on a master that has not yet tak
   await until(
     () => broker.groups.get('GID_mine') === undefined,
     () => 'a group that the master deleted is still there',
+  );
+});
+
+test("a slave resets its mark of POP checkpoints when it merges an Apache master's offsets", async (t) => {
+  const { offsets } = await slaveOf(t, {
+    [RequestCode.GET_ALL_TOPIC_CONFIG]: () => ({}),
+    [RequestCode.GET_ALL_CONSUMER_OFFSET]: () => ({ offsetTable: {} }),
+  });
+  offsets.commit(CHECKPOINT_MARKER_GROUP, WHEEL_TOPIC, 0, 5);
+  await until(
+    () => offsets.query(CHECKPOINT_MARKER_GROUP, WHEEL_TOPIC, 0) === 0,
+    () => 'the mark stays',
   );
 });
 
