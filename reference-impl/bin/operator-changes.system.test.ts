@@ -127,7 +127,10 @@ for (const isSlaveAway of [false, true]) {
 test('a deleted topic stays deleted when both brokers are killed', async (t) => {
   const { cluster, master, slave } = await pair(t);
   await must(master, RequestCode.DELETE_TOPIC_IN_BROKER, { topic: 'Orders' });
+  // The controller must not elect the slave between the two kills.
+  await cluster.stopController();
   await Promise.all([kill(cluster, master), kill(cluster, slave)]);
+  await cluster.startController();
   const restarted = await spawn(cluster, 'first');
   await leadsAlone(cluster, restarted);
   assert.equal((await readTopicTable(restarted)).Orders, undefined);

@@ -87,6 +87,8 @@ export class ConversionVerifier {
     if (!hasConsumeQueueEntry(view.getInt32(at + recordFieldPositions.sysFlag))) return;
     const topicAt = topicPosition(view, at);
     const topic = this.#store.queues.topicOfBytes(bytes, topicAt, topicAt + topicLength(view, at, topicAt));
+    // A deletion in the log has ended this record's topic.
+    if (place < topic.bornAt) return void this.hidden++;
     const queueId = view.getInt32(at + recordFieldPositions.queueId);
     const offset = readInt64(view, at + recordFieldPositions.queueOffset);
     const queue = topic.queues.has(queueId) ? this.#store.queues.simpleQueue(topic, queueId) : undefined;
