@@ -1,143 +1,143 @@
-import { errorText } from '../../base/errors.ts';
-import type { DataVersion } from '../../remoting/bodies/data-version.ts';
-import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { updateConsumerOffset } from '../../remoting/commands/offsets/update-consumer-offset.ts';
-import { decodeHeader, textOrNullLiteral } from '../../remoting/header.ts';
-import type { Connection, RemotingCommand, RequestHandler } from '../../remoting/types.ts';
-import { type Broker, type RequestHandlersByCode, isSlave } from '../broker.ts';
-import { allTopicsResponse } from '../topics/handlers.ts';
-import { isFromElectableSlave } from './electable.ts';
+import { ResponseCode } from '../../remoting/codes.ts';
+import type { RequestHandler, ResponseInit } from '../../remoting/types.ts';
+import { type Broker, canBeElected, isSlave, type RequestHandlersByCode } from '../broker.ts';
+import type { BrokerRole } from '../role/types.ts';
+import { type AcknowledgedWhen, SendAcknowledger } from '../send/acknowledgements.ts';
+import type { PendingWrite } from '../send/pending-sends.ts';
+import type { LoggedChanges } from '../tables/logged-changes.ts';
+import { operatorRequests } from '../tables/operator-requests.ts';
+import type { TableKeys } from '../tables/table.ts';
 
-const onewayFlag = 2;
-/**
- * How long an admin request waits for a slave to copy its change. After that, the request succeeds without the slave's
- * confirmation.
- */
-const copyTimeoutMs = 1000;
-
-const { GET_ALL_CONSUMER_OFFSET, GET_ALL_MESSAGE_REQUEST_MODE, GET_ALL_SUBSCRIPTIONGROUP_CONFIG } = RequestCode;
-
-/**
- * For each admin request, the tables that a slave must copy afterwards, in addition to the topics. Each table is given
- * as the code of the request that fetches it.
- */
-const changedTables: Readonly<Record<number, readonly number[]>> = {
-  [RequestCode.UPDATE_AND_CREATE_TOPIC]: [],
-  [RequestCode.UPDATE_AND_CREATE_TOPIC_LIST]: [],
-  [RequestCode.UPDATE_AND_CREATE_STATIC_TOPIC]: [],
-  [RequestCode.DELETE_TOPIC_IN_BROKER]: [GET_ALL_CONSUMER_OFFSET],
-  [RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP]: [GET_ALL_SUBSCRIPTIONGROUP_CONFIG],
-  [RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST]: [GET_ALL_SUBSCRIPTIONGROUP_CONFIG],
-  [RequestCode.UPDATE_AND_GET_GROUP_FORBIDDEN]: [GET_ALL_SUBSCRIPTIONGROUP_CONFIG],
-  [RequestCode.DELETE_SUBSCRIPTIONGROUP]: [GET_ALL_SUBSCRIPTIONGROUP_CONFIG, GET_ALL_CONSUMER_OFFSET],
-  [RequestCode.SET_MESSAGE_REQUEST_MODE]: [GET_ALL_SUBSCRIPTIONGROUP_CONFIG, GET_ALL_MESSAGE_REQUEST_MODE],
-  [RequestCode.INVOKE_BROKER_TO_RESET_OFFSET]: [GET_ALL_CONSUMER_OFFSET],
-  [RequestCode.CLONE_GROUP_OFFSET]: [GET_ALL_CONSUMER_OFFSET],
-  [RequestCode.UPDATE_CONSUMER_OFFSET]: [GET_ALL_CONSUMER_OFFSET],
-};
-
-interface ElectableSlave {
-  readonly connection: Connection;
-  readonly brokerId: number;
-  /** The version of the slave's topic table. */
-  topicsVersion: DataVersion;
+interface PendingChange extends PendingWrite {
+  /** Receives the reason why the change is not safe, or null. */
+  readonly settle: (failure: string | null) => void;
 }
 
-/** Delays the response to an admin change until every slave that could be elected master has copied the change. */
-export class AdminChangeReplicator {
-  readonly #broker: Broker;
-  readonly #slaves = new Map<Connection, ElectableSlave>();
-  /** The tables that changed since the slaves were last notified. */
-  readonly #changed = new Set<number>();
-  #copying: Promise<void> = Promise.resolve();
-  /** The next round of copying, which starts after the current round and covers all changes made until then. */
-  #next: Promise<void> | null = null;
+/** How long a change waits for connected in-sync slaves that the settings do not require. It then succeeds. */
+const spareSlavesTimeoutMs = 1000;
 
-  constructor(broker: Broker) {
+const notOnDisk = 'this broker could not write it to its disk';
+const notOnReplicas = 'the replicas have not acknowledged it';
+
+/**
+ * Gives an operator's change the guarantee of a message. It succeeds once it is durable in the journal. A master that
+ * can be replaced also appends it to the commit log, and waits for that record as it does for a send.
+ */
+export class AdminChangeReplicator {
+  readonly #required: SendAcknowledger<PendingChange>;
+  readonly #spare: SendAcknowledger<PendingChange>;
+  readonly #broker: Broker;
+  readonly #logged: LoggedChanges;
+
+  constructor(broker: Broker, logged: LoggedChanges) {
     this.#broker = broker;
+    this.#logged = logged;
+    const { role } = broker;
+    // A group that is short of replicas refuses sends, but its operator must be able to prepare it. A change is safe
+    // once every replica that can be elected has it, however few they are.
+    this.#required = acknowledger(broker, () => Math.max(role.replicatedOffset, inSyncOffset(role)));
+    this.#spare = acknowledger(broker, () => connectedInSyncOffset(role), spareSlavesTimeoutMs);
+  }
+
+  /** The caller reports progress, role changes and time to these. */
+  get acknowledgers(): readonly SendAcknowledger<PendingChange>[] {
+    return [this.#required, this.#spare];
   }
 
   wrap(handlers: RequestHandlersByCode): RequestHandlersByCode {
     const wrapped: Record<number, RequestHandler> = { ...handlers };
-    const list = handlers[RequestCode.GET_ALL_TOPIC_CONFIG]!;
-    wrapped[RequestCode.GET_ALL_TOPIC_CONFIG] = (request, connection) => {
-      if (isFromElectableSlave(request)) this.#join(connection, Number(request.extFields!.copyingBrokerId));
-      return list(request, connection);
-    };
-    for (const [code, tables] of Object.entries(changedTables)) {
-      const handler = handlers[Number(code)];
-      if (handler !== undefined) wrapped[Number(code)] = this.#waitingForSlaves(handler, tables);
+    for (const [code, isChange] of operatorRequests) {
+      const handler = handlers[code];
+      if (handler === undefined) continue;
+      wrapped[code] = (request, connection) => {
+        const handle = () => handler(request, connection);
+        return isChange(this.#broker, request) ? this.#change(handle) : handle();
+      };
     }
     return wrapped;
   }
 
-  #waitingForSlaves(handler: RequestHandler, tables: readonly number[]): RequestHandler {
-    return (request, connection) => {
-      const isWaiting = this.#electable.length > 0 && this.#isAdminChange(request);
-      const answer = handler(request, connection);
-      if (!isWaiting) return answer;
-      // The handler has already changed the tables, so the copy can start now. If `answer` is still pending, it is only
-      // waiting for the NameServers.
-      return Promise.all([answer, this.#copied(tables)]).then(([response]) => response!);
-    };
+  /** @param handle changes the tables before it returns; its promise waits only for the NameServers */
+  async #change(handle: () => ReturnType<RequestHandler>): Promise<ResponseInit> {
+    const refusal = this.#refusal();
+    if (refusal !== null) return { code: ResponseCode.SYSTEM_ERROR, remark: `Nothing was changed: ${refusal}.` };
+    const keys: TableKeys = new Map();
+    const answer = this.#broker.folder.tables.watch(keys, handle);
+    const [response, ...failures] = await Promise.all([answer, this.#journalled(keys), this.#inLog(keys)]);
+    const failure = failures.find((reason) => reason !== null);
+    if (response!.code !== ResponseCode.SUCCESS || failure === undefined) return response!;
+    return { code: ResponseCode.SYSTEM_ERROR, remark: `The change may be lost, so repeat it: ${failure}.` };
   }
 
-  #join(connection: Connection, brokerId: number): void {
-    this.#slaves.set(connection, { connection, brokerId, topicsVersion: this.#broker.topics.version.copy() });
-    for (const slave of this.#slaves.keys()) if (slave.closed) this.#slaves.delete(slave);
+  #refusal(): string | null {
+    if (isSlave(this.#broker)) return null;
+    if (!this.#broker.store.writeable) return 'the store takes no more writes';
+    if (this.#required.full || this.#spare.full) return 'too many changes are waiting';
+    return null;
   }
 
-  get #electable(): ElectableSlave[] {
-    const { role } = this.#broker;
-    if (isSlave(this.#broker)) return [];
-    const members = role.ha !== null && 'syncStateSet' in role.ha ? role.ha.syncStateSet.members : null;
-    const isElectable = ({ connection, brokerId }: ElectableSlave) =>
-      !connection.closed && (members === null || members.has(brokerId));
-    return [...this.#slaves.values()].filter(isElectable);
-  }
-
-  /**
-   * Whether a request is an admin change. An offset update counts as one only if it moves the offset backwards and is
-   * not oneway, which distinguishes it from a consumer's update.
-   */
-  #isAdminChange({ code, flag, extFields }: RemotingCommand): boolean {
-    if (code !== RequestCode.UPDATE_CONSUMER_OFFSET) return true;
-    if ((flag & onewayFlag) !== 0) return false;
-    const { consumerGroup, topic, queueId, commitOffset } = decodeHeader(updateConsumerOffset.request, extFields);
-    const known = this.#broker.offsets.query(textOrNullLiteral(consumerGroup), textOrNullLiteral(topic), queueId ?? 0);
-    return commitOffset !== null && commitOffset < known;
-  }
-
-  #copied(tables: readonly number[]): Promise<void> {
-    for (const table of tables) this.#changed.add(table);
-    this.#next ??= this.#copying = this.#copying.then(() => this.#notifySlaves());
-    return this.#next;
-  }
-
-  async #notifySlaves(): Promise<void> {
-    const tables = [...this.#changed].join(',');
-    this.#changed.clear();
-    this.#next = null;
-    await Promise.all(this.#electable.map((slave) => this.#notifySlave(slave, tables)));
+  #journalled(keys: TableKeys): Promise<string | null> {
+    const { folder, clock, config } = this.#broker;
+    const { promise, resolve } = Promise.withResolvers<string | null>();
+    const timer = clock.after(config.syncFlushTimeout, () => resolve(notOnDisk));
+    void folder.tables.saveDurably(keys).then((isDurable) => resolve(isDurable ? null : notOnDisk));
+    return promise.finally(() => timer.cancel());
   }
 
   /**
-   * Notifies one slave of the changes. If the slave fails to copy them, the master stops waiting for it until it next
-   * requests the topics.
+   * Waits for the whole log, and not only for these keys: a repeated request may change nothing, although the record of
+   * its first attempt is still not replicated.
    */
-  async #notifySlave(slave: ElectableSlave, tables: string): Promise<void> {
-    const { connection, topicsVersion } = slave;
-    const { log, topics } = this.#broker;
-    const { body } = allTopicsResponse(this.#broker, topicsVersion);
-    slave.topicsVersion = topics.version.copy();
-    try {
-      const request = { code: RequestCode.GET_ALL_TOPIC_CONFIG, extFields: { tables }, body };
-      const { code, remark } = await connection.request(request, copyTimeoutMs);
-      if (code === ResponseCode.SUCCESS) return;
-      log.warn({ slave: connection.remoteAddress, code, remark }, 'a slave did not copy a change');
-    } catch (thrown) {
-      log.warn({ slave: connection.remoteAddress, reason: errorText(thrown) }, 'a slave did not copy a change');
-    }
-    if (this.#slaves.get(connection) === slave) this.#slaves.delete(connection);
+  async #inLog(keys: TableKeys): Promise<string | null> {
+    if (isSlave(this.#broker)) return null;
+    const isReplicated = canBeElected(this.#broker);
+    if (isReplicated && !this.#logged.append(keys)) return 'the commit log has refused it';
+    this.#logged.saveOffset();
+    if (!isReplicated) return await this.#waitFor(this.#required, 'flushed');
+    const onSpareSlaves = this.#waitFor(this.#spare, 'replicated');
+    const failure = await this.#waitFor(this.#required, 'replicated');
+    if (failure === null) await onSpareSlaves;
+    return failure;
   }
+
+  #waitFor(acknowledgements: SendAcknowledger<PendingChange>, when: AcknowledgedWhen): Promise<string | null> {
+    const { store, clock } = this.#broker;
+    return new Promise((settle) => {
+      const pending = { endOffset: store.maxPhyOffset, sinceMs: clock.nowMs(), code: ResponseCode.SUCCESS, settle };
+      acknowledgements.wait(pending, when);
+      acknowledgements.release();
+    });
+  }
+}
+
+/** The offset that every member of the SyncStateSet has. With DLedger, a majority decides who can be elected. */
+function inSyncOffset({ ha, replicatedOffset }: BrokerRole): number {
+  return ha !== null && 'allAckOffset' in ha ? ha.allAckOffset : replicatedOffset;
+}
+
+function connectedInSyncOffset({ ha, replicas }: BrokerRole): number {
+  if (ha === null || !('syncStateSet' in ha)) return Infinity;
+  const members = replicas.filter(({ brokerId }) => ha.syncStateSet.members.has(brokerId));
+  return Math.min(...members.map(({ ackOffset }) => ackOffset));
+}
+
+function acknowledger(
+  broker: Broker,
+  replicatedOffset: () => number,
+  slaveTimeout?: number,
+): SendAcknowledger<PendingChange> {
+  return new SendAcknowledger<PendingChange>({
+    config: () => broker.config,
+    store: broker.store,
+    role: broker.role,
+    replicatedOffset,
+    slaveTimeout,
+    answer: ({ settle }, code) => settle(failureOf(code)),
+    refuse: ({ settle }) => settle(notOnReplicas),
+  });
+}
+
+function failureOf(code: number): string | null {
+  if (code === ResponseCode.SUCCESS) return null;
+  return code === ResponseCode.FLUSH_SLAVE_TIMEOUT ? notOnReplicas : notOnDisk;
 }
