@@ -4,12 +4,15 @@ import type { Violation } from '../../judge/history/ledger.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
+import type { FailureFields } from '../../../base/failure.ts';
 import { type Deadline, assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import { readSegmentsUpTo, completeRecordsEndOffset } from '../../traffic/commit-log.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { ControllerRecordCheck } from '../controllers/controller-record.ts';
-import { logStartsMayDiffer } from './log-files.ts';
+import { fetchLogOffsetRange, logStartsMayDiffer } from './log-files.ts';
+import { replicaFields } from './replica-fields.ts';
+import { withObservedFields } from '../group/observed-fields.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import {
   describeLogEnds,
@@ -77,7 +80,7 @@ export async function assertLogsConverge(
     );
   };
   const none = (found: readonly Violation[]) => found.length === 0;
-  await until(
+  const converged = until(
     'replicas report the same epoch history',
     violations,
     none,
@@ -88,6 +91,7 @@ export async function assertLogsConverge(
     },
     () => describeEpochDifferences(histories),
   );
+  await withObservedFields(converged, () => observeReplicas(trial, running));
   const [{ server: first, maxOffset, epochList }, ...others] = histories as [ReplicaHistory, ...ReplicaHistory[]];
   trial.observe('history', maxOffset, `logs of ${maxOffset} bytes, epochs ${JSON.stringify(epochList)}`);
   const fromCommonStart = logStartsMayDiffer(trial);
@@ -98,6 +102,14 @@ export async function assertLogsConverge(
     const difference = { replica: server.name, first: first.name, fromOffset: at, maxOffset };
     trial.history.assertProbe('log-bytes', at === null ? [] : [difference]);
   }
+}
+
+async function observeReplicas(trial: Trial, servers: Servers): Promise<FailureFields> {
+  const histories = await fetchEpochHistories(trial, servers);
+  const ranges = await Promise.all(servers.map((server) => fetchLogOffsetRange(trial, server)));
+  return replicaFields(
+    histories.map(({ epochList, maxOffset }, i) => ({ epochList, maxOffset, minOffset: ranges[i]!.minOffset })),
+  );
 }
 
 /**

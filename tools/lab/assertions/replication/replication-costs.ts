@@ -1,11 +1,14 @@
 import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import { Unsupported } from '../../../base/errors.ts';
+import type { FailureFields } from '../../../base/failure.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { withObservedFields } from '../group/observed-fields.ts';
 import { createSingleQueue, sendToSingleQueue } from './copied-queue.ts';
 
 /**
@@ -29,13 +32,24 @@ export async function assertNoHaThreadLeak(trial: Trial, master: PlannedServer):
       socket.destroy();
     }
   }
-  await until(
+  const ended = until(
     `${master.name} keeps no thread for a closed connection`,
     () => readdirSync(tasks).length - before,
     (added) => added < connections / 2,
     { ...trial.within('quiet'), id: 'ha-threads-end' },
     (added) => `it had ${added} more threads after ${connections} connections`,
   );
+  await withObservedFields(ended, () => observeThreads(tasks));
+}
+
+/** Finds the names of which there are enough threads to be the leak. Linux cuts a name to 15 characters. */
+async function observeThreads(tasks: string): Promise<FailureFields> {
+  // A thread can end before its name is read.
+  const nameOf = (task: string): Promise<string> => readFile(`${tasks}/${task}/comm`, 'utf8').catch(() => '');
+  const names = await Promise.all(readdirSync(tasks).map(nameOf));
+  const byName = Map.groupBy(names, (name) => name.trim());
+  const leaked = [...byName].filter(([, threads]) => threads.length >= connections / 2).map(([name]) => name);
+  return { threads: leaked.sort().join(', ') };
 }
 
 /** A master that misses the last acknowledgement of a slave checks again after this time. */

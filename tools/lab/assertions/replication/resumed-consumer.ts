@@ -21,9 +21,11 @@ export async function assertDeliversFrom(trial: Trial, queueOffset: number, coun
     if (messages.length === 0) break;
     found += messages.length;
   }
-  if (found !== count)
-    throw new ConditionFailure(`The consumer got ${found} of ${count} messages.`, {
-      id: 'consumer-continues',
-      isLate: true,
-    });
+  if (found === count) return;
+  const queueEnd = await trial.operator.maxOffset(master, topic, request.queueId);
+  throw new ConditionFailure(`The consumer got ${found} of ${count} messages.`, {
+    id: 'consumer-continues',
+    fields: { queueEnd: String(queueEnd) },
+    isLate: true,
+  });
 }

@@ -17,6 +17,8 @@ import { describeNamesrvViews, serverNameAtAddress } from '../../trial/descripti
 import type { Trial } from '../../trial/trial.ts';
 import { scanIntervalMs, deadDetectionRangeMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
+import { withObservedFields } from '../group/observed-fields.ts';
+import { observeElection } from './election-fields.ts';
 
 export async function awaitListedAsMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as master', [server]).until(`the NameServers list ${server.name} as master`, {
@@ -59,7 +61,8 @@ export async function awaitFailover(trial: Trial): Promise<number> {
   const all = (views: readonly NamesrvGroupView[]) => views.every(isOther);
   try {
     const deadline = { ...trial.within('switch'), id: 'another-master' };
-    await until('another replica is master', () => trial.routes(), all, deadline, describeNamesrvViews(trial));
+    const routed = until('another replica is master', () => trial.routes(), all, deadline, describeNamesrvViews(trial));
+    await withObservedFields(routed, () => observeElection(trial));
     const routeMs = Date.now() - atMs;
     await trial.traffic.awaitAcknowledged();
     const { attempts } = trial.traffic.ledger;
@@ -124,10 +127,11 @@ export async function assertNoFailover(trial: Trial): Promise<void> {
 
 export async function assertElected(trial: Trial, winner: PlannedServer): Promise<void> {
   const { server: lost } = trial.faults.lostMaster;
-  const { records } = await new TrialCondition(trial, 'another elected', [lost]).until('a master is elected', {
+  const elected = new TrialCondition(trial, 'another elected', [lost]).until('a master is elected', {
     ...trial.within('switch'),
     id: 'master-elected',
   });
+  const { records } = await withObservedFields(elected, () => observeElection(trial));
   const master = records!.get(trial.group)!.masterAddress;
   const text = `${trial.replicas.find((replica) => plannedAddress(replica) === master)?.name} was elected`;
   trial.observe('elected', master!, text);

@@ -5,6 +5,8 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { brokerIntervalMs, earliestRemovalFraction } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
+import { withObservedFields } from '../group/observed-fields.ts';
+import { observeBacklog } from './backlog-fields.ts';
 import { syncStateSetNames } from './sync-state-set.ts';
 
 /** The time allowed for the master's proposal to reach the controllers, and for the lab's next poll to see it. */
@@ -47,6 +49,7 @@ export async function assertLeaveOnePeriodApart(
 async function leftAtMs(trial: Trial, slave: PlannedServer, dueMs: number): Promise<number> {
   const deadlineMs = Math.max(0, dueMs - Date.now()) + trial.options.profile.slack.notice;
   const isOutside = new TrialCondition(trial, 'outside the SyncStateSet', [slave]);
-  await isOutside.until(`${slave.name} is out of the SyncStateSet`, { deadlineMs, pollMs: 100 });
+  const left = isOutside.until(`${slave.name} is out of the SyncStateSet`, { deadlineMs, pollMs: 100 });
+  await withObservedFields(left, () => observeBacklog(trial));
   return Date.now();
 }

@@ -8,6 +8,8 @@ import type { Trial } from '../../trial/trial.ts';
 import { ControllerRecordCheck } from '../controllers/controller-record.ts';
 import { syncRemovalRangeMs, scanIntervalMs, deadDetectionRangeMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
+import { withObservedFields } from '../group/observed-fields.ts';
+import { observeBacklog } from './backlog-fields.ts';
 
 type Servers = readonly PlannedServer[];
 
@@ -91,10 +93,9 @@ export async function assertLeaveSetInTime(trial: Trial, servers: Servers): Prom
 /** Waits until a replica has left the set, and returns the ms since its fault. */
 async function leaves(trial: Trial, { server, atMs }: FaultStart): Promise<number> {
   const deadlineMs = Math.max(1, atMs + syncRemovalRangeMs(trial)[1] - Date.now());
-  await new TrialCondition(trial, 'outside the SyncStateSet', [server]).until(
-    `${server.name} is out of the SyncStateSet`,
-    { deadlineMs },
-  );
+  const isOutside = new TrialCondition(trial, 'outside the SyncStateSet', [server]);
+  const left = isOutside.until(`${server.name} is out of the SyncStateSet`, { deadlineMs });
+  await withObservedFields(left, () => observeBacklog(trial));
   const afterMs = Date.now() - atMs;
   trial.observe('removed', afterMs, `${server.name} left the SyncStateSet after ${afterMs} ms`);
   return afterMs;
