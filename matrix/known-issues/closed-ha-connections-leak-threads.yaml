@@ -22,4 +22,4 @@ shows:
   - scenarios: [ha-connection-threads]
     steps: [keeps no threads]
     failure:
-      - { kind: timeout, id: [ha-threads-end] }
+      - { kind: timeout, id: [ha-threads-end], fields: { threads: FlowMonitor } }

@@ -20,7 +20,9 @@ proof:
   scenario: controller-probes-hang
 requirement: CTL-REG-30
 shows:
+  # A probe has dropped the controller. The broker later reaches it with other requests, but still counts as dead.
   - scenarios: [controller-probes-hang]
     steps: [that master counts as alive]
+    log: 'remove unconnected address[^]*Failed to try elect\s.*Failed to elect a new master'
     failure:
       - { kind: timeout, id: [counts-as-alive] }

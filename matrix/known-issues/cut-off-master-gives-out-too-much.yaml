@@ -21,12 +21,10 @@ proof:
   scenario: member-killed-while-master-cut-off
 requirement: CTL-REG-06
 shows:
-  - scenarios: [member-killed-while-master-cut-off]
-    steps: [consumers get no message that the slave lacks]
-    failure:
-      - { kind: assertion, id: [delivered-only-when-confirmed] }
+  # The period begins when a slave's connection closes, and ends when the controllers have agreed to a smaller set.
   - scenarios: [master-and-slave-cut-from-controllers]
     steps: [no acknowledged message is lost]
+    delivered: { from: ReadSocketService service end, to: 'Sync state set changed from|Begin to change to|$' }
     failure:
       - { kind: violation, check: [given-out-stays] }
     sometimes: true

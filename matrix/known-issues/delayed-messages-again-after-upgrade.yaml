@@ -18,8 +18,4 @@ references: [https://github.com/apache/rocketmq/issues/6881]
 proof:
   scenario: slow-store-load
 requirement: CTL-REG-27
-shows:
-  - scenarios: [slow-store-load]
-    steps: [every timer message is delivered once]
-    failure:
-      - { kind: violation, check: [timer-once] }
+# No symptom: the broker logs neither that it saves an empty table nor that it loads one.

@@ -27,9 +27,11 @@ references: [https://github.com/apache/rocketmq/issues/5469]
 proof:
   scenario: dledger-in-place-forced
 shows:
+  # A new store logs the second line too, but has no queue to load.
   - scenarios: [dledger-in-place-forced]
     # Older recordings end with the second step.
     steps: [every upgraded replica refuses to start, every step of the plan succeeds]
+    log: 'load consume queue \S+ OK[^]*The commitlog files are deleted'
     failure:
       - { kind: timeout }
       - { kind: assertion }

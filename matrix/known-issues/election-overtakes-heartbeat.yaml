@@ -19,14 +19,10 @@ references: [https://github.com/apache/rocketmq/issues/5045]
 proof:
   scenario: unclean-election
 shows:
-  - scenarios: [unclean-election]
+  # Three times, the controller refuses an election and gets the broker's heartbeat later in the same second.
+  - scenarios: [unclean-election, unclean-election-live]
     steps: [another replica becomes master]
-    failure:
-      - { kind: timeout }
-      - { kind: assertion }
-    sometimes: true
-  - scenarios: [unclean-election-live]
-    steps: [another replica becomes master]
+    log: '(?:(\d\d:\d\d:\d\d)\S* .*Failed to elect a new master for.*\n(?:.*\n){0,9}?.*\1\S* .*new broker registered[^]*?){3}'
     failure:
       - { kind: timeout }
       - { kind: assertion }

@@ -23,26 +23,25 @@ references: [https://github.com/apache/rocketmq/issues/5574]
 proof:
   scenario: transactions-failover
 shows:
-  - log: 'Begin to change to master, .* new Epoch:([2-9]|\d\d)'
+  # A new master has asked about a transaction whose commit had been acknowledged.
+  - logs: &asked ['Begin to change to master, .* new Epoch:([2-9]|\d\d)', 'transaction state, the producer commit']
+    failure:
+      - { kind: violation, check: [committed-once], fields: { acknowledgedCommits: '[1-9]\d*' }, undisturbed: true }
+  # A new master that starts from an older offset finds several copies of an open transaction, and asks about each in one pass.
+  - logs: &repeated
+      - 'Begin to change to master, .* new Epoch:([2-9]|\d\d)'
+      - 'Check transaction\. .*uniqKey=(\w+),(?:(?!After check)[^])*?Check transaction\. .*uniqKey=\1,'
     failure:
       - { kind: violation, check: [committed-once], undisturbed: true }
-  - scenarios: [transactions-failover]
+  - scenarios: &failovers [transactions-failover, pending-master-hangs, pending-repeated-requests, pending-after-truncation]
     steps: [every transaction ends once]
+    logs: *asked
     failure:
-      - { kind: violation, check: [committed-once] }
+      - { kind: violation, check: [committed-once], fields: { acknowledgedCommits: '[1-9]\d*' } }
     sometimes: true
-  - scenarios: [pending-master-hangs]
+  - scenarios: *failovers
     steps: [every transaction ends once]
-    failure:
-      - { kind: violation, check: [committed-once] }
-    sometimes: true
-  - scenarios: [pending-repeated-requests]
-    steps: [every transaction ends once]
-    failure:
-      - { kind: violation, check: [committed-once] }
-    sometimes: true
-  - scenarios: [pending-after-truncation]
-    steps: [every transaction ends once]
+    logs: *repeated
     failure:
       - { kind: violation, check: [committed-once] }
     sometimes: true

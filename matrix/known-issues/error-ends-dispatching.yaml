@@ -21,6 +21,7 @@ requirement: CTL-REG-29
 shows:
   - scenarios: [dispatcher-out-of-memory]
     steps: [producers and consumers work]
+    log: 'Exception in thread "ReputMessageService"'
     failure:
       - { kind: timeout, id: [acknowledged-delivered] }
 note: The first affected release was derived from the source. The scenario injects the Error.

@@ -30,10 +30,11 @@ shows:
       sent: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: 'Begin to change to slave' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
+  # The queue ends with the five new messages, as if the three expired ones had never existed.
   - scenarios: [consumer-of-expired-queue]
     steps: [a consumer that continues at offset]
     failure:
-      - { kind: assertion, id: [consumer-continues] }
+      - { kind: assertion, id: [consumer-continues], fields: { queueEnd: '5' } }
   - log: 'delete file\[REF:0\] \S+/commitlog/'
     failure:
       - { kind: violation, check: [replica-queues], id: [restarted] }

@@ -25,6 +25,7 @@ proof:
 shows:
   - scenarios: [controller-lookup-fails]
     steps: [it stays master]
+    log: scanAvailableControllerAddresses remove invalid address
     failure:
       - { kind: lapse }
 note: The first affected release was determined from the source. The scenario injects the empty result of a failed lookup.

@@ -41,16 +41,14 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
     despiteFix: true
+  # A message that has lost its tag is also withheld from the consumers of that tag.
   - scenarios: [half-written-message]
     steps: [no acknowledged message is lost]
+    log: last shutdown abnormally
+    beside: { check: [contents], id: [keys-missing] }
     failure:
-      # A message that has lost its tag is also withheld from the consumers of that tag.
-      - { kind: violation, check: [contents, filter] }
-  - scenarios: [rolling-restart]
-    steps: [every acknowledged message is stored and was delivered]
-    failure:
-      - { kind: violation, check: [contents, nothing-invented] }
-    sometimes: true
+      - { kind: violation, check: [contents], id: [keys-missing] }
+      - { kind: violation, check: [filter] }
   - log: 'recoverAbnormally'
     failure:
       - { kind: violation, check: [contents], id: [keys-missing] }

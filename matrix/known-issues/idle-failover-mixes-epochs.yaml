@@ -47,11 +47,13 @@ shows:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
   - scenarios: [two-idle-failovers]
     steps: [has an epoch list that ends with the epoch of the master]
+    log: &rejected 'epoch=(\d+), startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,'
     failure:
       - { kind: violation, check: [one-master-per-epoch] }
       - { kind: timeout }
   - scenarios: [idle-failovers]
     steps: [at most one broker was master in each epoch]
+    log: *rejected
     failure:
       - { kind: violation, check: [one-master-per-epoch] }
     sometimes: true

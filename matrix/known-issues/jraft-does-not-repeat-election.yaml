@@ -23,9 +23,10 @@ requirement: CTL-REG-17
 proof:
   scenario: jraft-no-majority
 shows:
+  # The controllers have a leader, and know all that an election needs.
   - scenarios: [jraft-no-majority]
     steps: [the second replica is elected]
     failure:
-      - { kind: timeout, id: [master-elected] }
+      - { kind: timeout, id: [master-elected], fields: { recordedMaster: 'lost master|none', lostMaster: dead, candidate: in sync } }
     sometimes: true
 note: Up to 5.3.3, this scan almost never runs; see jraft-never-looks-for-silent-brokers.

@@ -25,6 +25,7 @@ proof:
 shows:
   - scenarios: [jraft-paused-master]
     steps: [the second replica is elected]
+    log: 'has not received any heartbeat from broker, skip scan'
     failure:
-      - { kind: timeout, id: [master-elected] }
+      - { kind: timeout, id: [master-elected], fields: { recordedMaster: lost master, lostMaster: dead, candidate: in sync } }
 note: Issue 10416 reports it for 5.5.0, but the sources of 5.3.4 to 5.5.1 contain the fix.

@@ -24,6 +24,7 @@ proof:
 shows:
   - scenarios: [slave-with-many-files-elected]
     steps: [finds messages by key]
+    log: 'delete file\S* \S+/index/\d+ OK'
     failure:
       - { kind: violation, check: [index], id: [key-lookup] }
     sometimes: true

@@ -27,12 +27,14 @@ proof:
 shows:
   - scenarios: [upgrade-5.1.0-slave-behind]
     steps: [every step of the plan succeeds]
+    log: &outside Failed to find an epochEntry to match nextTransferFromWhere
     failure:
       - { kind: timeout }
       - { kind: assertion }
     sometimes: true
   - scenarios: [upgrade-master-first]
     steps: [the upgraded slaves join the SyncStateSet]
+    log: *outside
     failure:
       - { kind: timeout }
       - { kind: assertion }

@@ -39,12 +39,15 @@ proof:
   scenario: learner-registers-first
 shows:
   - scenarios: [learner-registers-first]
-    settings: {}
     steps: [the group stays offline]
+    logs: [Begin to change to master]
+    serverSettings: { asyncLearner: 'true' }
     failure:
       - { kind: lapse }
   - scenarios: [learner-not-elected-unclean]
     steps: [no other replica becomes master]
+    logs: [Begin to change to master]
+    serverSettings: { asyncLearner: 'true' }
     failure:
       - { kind: lapse }
 note: A learner that starts first in a new group becomes master even without enableElectUncleanMaster, but nothing is lost in that case.

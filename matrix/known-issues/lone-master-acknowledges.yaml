@@ -58,13 +58,16 @@ introducedBy: 9897
 proof:
   scenario: disconnected-master-acknowledges-nothing
 shows:
+  # The master logs this as it drops the slave from its local set. A master that adds a slave logs it after "has caught up".
   - scenarios: [disconnected-master-acknowledges-nothing]
     steps: [that producer gets no acknowledgement, sends of that producer are refused in the end]
+    log: 'Notify the syncStateSet has been changed into \[\d+\]'
     failure:
       - { kind: timeout, id: [old-master-withholds-acknowledgement] }
       - { kind: assertion, id: [old-master-acknowledges-nothing] }
   - scenarios: [member-killed-while-master-cut-off]
     steps: [consumers get no message that the slave lacks]
+    log: 'Notify the syncStateSet has been changed into \[\d+, \d+, \d+\][^]*Notify the syncStateSet has been changed into(?<!has caught up.*\n.*) \[\d+(, \d+)?\]'
     failure:
       - { kind: timeout, id: [sends-wait-for-member] }
     sometimes: true

@@ -19,8 +19,12 @@ cause: >-
   can already be eligible for election while consumers read messages that it does not have.
 references: [https://github.com/apache/rocketmq/pull/6618]
 shows:
+  # The period begins when the master asks the controllers to add the slave, and ends when it applies their response.
   - scenarios: [killed-before-set-grows, set-growth-response-lost]
     steps: [no acknowledged message is lost]
+    delivered:
+      from: 'Notify the syncStateSet has been changed into \[\d+, '
+      to: 'SyncStateSet changed from|Begin to change to|last shutdown|$'
     failure:
       - { kind: violation, check: [given-out-stays, one-value-per-place] }
     sometimes: true

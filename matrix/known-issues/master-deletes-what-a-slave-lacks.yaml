@@ -25,5 +25,5 @@ shows:
   - scenarios: [old-messages-deleted]
     steps: [the slave has caught up]
     failure:
-      - { kind: timeout, id: [replica-logs-equal] }
+      - { kind: timeout, id: [replica-logs-equal], fields: { logs: disjoint } }
 note: Observed in controller mode. For fixed roles, it was found in the source, and the public issue reports it for 4.3.2 and 4.4.0.

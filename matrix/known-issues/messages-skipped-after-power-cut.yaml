@@ -21,10 +21,4 @@ references: [https://github.com/apache/rocketmq/issues/8239]
 requirement: CTL-REG-43
 proof:
   scenario: power-loss-after-stall
-shows:
-  - scenarios: [power-loss-after-stall]
-    steps: [its commit log has every message that it gave to a consumer]
-    failure:
-      - { kind: violation, id: [delivered-were-flushed] }
-      # The same failure in older results.
-      - { kind: assertion, id: [delivered-were-flushed] }
+# No symptom: neither the logs nor the failure show whether the lost messages had been flushed when they were delivered.

@@ -23,6 +23,7 @@ requirement: CTL-REG-20
 shows:
   - scenarios: [lone-master-moves]
     steps: [it is the master]
+    log: this new registered broker can't not be elected
     failure:
       - { kind: timeout, id: [listed-as-master] }
 note: >-

@@ -20,8 +20,10 @@ proof:
 requirement: CTL-REG-09
 sometimes: true
 shows:
+  # In 5.1.0, a controller notices the failure before it leads, and never elects. In 5.0.0, a controller leads without knowing any broker.
   - scenarios: [failover-after-controller-loss/leading-controller, master-and-leader-killed, leader-killed-in-election]
     steps: [another replica becomes master and accepts writes]
+    log: 'broker with IP address \S+ shutdown[^]*change role to leader(?![^]*elect a new master)|^(?![^]*new broker registered)[^]*change role to leader'
     failure:
       - { kind: timeout, id: [another-master] }
     sometimes: true

@@ -23,8 +23,10 @@ references: [https://github.com/apache/rocketmq/issues/9864, https://github.com/
 proof:
   scenario: new-topics-after-failover
 shows:
+  # A replica has built the queue of a topic that it never created.
   - scenarios: [new-topics-after-failover]
     steps: [the new master returns the messages of these topics]
+    logs: ['consumequeue/(New-\d)/0 mkdir OK(?![^]*topicName=\1,)(?<!topicName=\1,[^]*)']
     failure:
       - { kind: timeout }
     sometimes: true

@@ -21,9 +21,5 @@ references: [https://github.com/apache/rocketmq/issues/6316, https://github.com/
 proof:
   scenario: master-cut-from-controllers
 requirement: CTL-REG-08
-shows:
-  - scenarios: [master-cut-from-controllers]
-    steps: [the NameServers keep the new master]
-    failure:
-      - { kind: lapse, id: [new-master-stays-listed] }
+# No symptom: no server logs the version that a master reports, and the failure does not record it.
 note: The bug is only in the broker; the NameServer needed no change.

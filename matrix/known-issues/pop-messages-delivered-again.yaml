@@ -25,29 +25,4 @@ shows:
   - log: 'Begin to change to master, .* new Epoch:([2-9]|\d\d)'
     failure:
       - { kind: violation, check: [pop-invisible, pop-acknowledged], undisturbed: true }
-  - scenarios: [pop-failover]
-    steps: [every message is consumed once]
-    failure:
-      - { kind: violation, check: [pop-invisible, pop-acknowledged] }
-    sometimes: true
-  - scenarios: [pop-unacknowledged-redelivered]
-    steps: [every message is consumed once]
-    failure:
-      - { kind: violation, check: [pop-invisible, pop-acknowledged] }
-    sometimes: true
-  - scenarios: [pending-master-hangs]
-    steps: [every message is consumed once]
-    failure:
-      - { kind: violation, check: [pop-invisible, pop-acknowledged] }
-    sometimes: true
-  - scenarios: [pending-repeated-requests]
-    steps: [every message is consumed once]
-    failure:
-      - { kind: violation, check: [pop-invisible, pop-acknowledged] }
-    sometimes: true
-  - scenarios: [pending-after-truncation]
-    steps: [every message is consumed once]
-    failure:
-      - { kind: violation, check: [pop-invisible, pop-acknowledged] }
-    sometimes: true
 note: Observed in controller mode; for DLedger, found in the source.

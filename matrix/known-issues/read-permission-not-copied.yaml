@@ -18,8 +18,10 @@ references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/s
 proof:
   scenario: read-permission-survives-failover
 shows:
+  # A replica that did not receive the prohibition has copied the groups since the lab began to ask for it.
   - scenarios: [read-permission-survives-failover]
     steps: [every replica forbids that consumer group to read]
+    log: '^(?![^]*set group forbidden, GID_forbidden_to_read)[^]*?GID_forbidden_to_read@[^]*?Update slave Subscription Group from master'
     failure:
       - { kind: timeout, id: [read-permission-kept] }
   - in: audit

@@ -21,20 +21,16 @@ proof:
   scenario: master-reelected
 requirement: CTL-REG-14
 shows:
-  - scenarios: [master-reelected]
+  - scenarios: [master-reelected, epochs-survive-restart]
     steps: [all replicas have the same epochs and the same log]
+    log: &kept "Change ha to slave success, master doesn't change"
     failure:
-      - { kind: timeout, id: [replica-logs-equal] }
-    sometimes: true
-  - scenarios: [epochs-survive-restart]
-    steps: [all replicas have the same epochs and the same log]
-    failure:
-      - { kind: timeout, id: [replica-logs-equal] }
+      - { kind: timeout, id: [replica-logs-equal], fields: { epochs: incomplete } }
     sometimes: true
   # A slave kept its connection across an election. With short timeouts, a restart of all servers can elect a master twice.
-  - log: "Change ha to slave success, master doesn't change"
+  - log: *kept
     failure:
-      - { kind: timeout, id: [replica-logs-equal] }
+      - { kind: timeout, id: [replica-logs-equal], fields: { epochs: incomplete } }
 sometimes: true
 note: >-
   The public issue is about 5.2.0. The scenario shows the missing epoch. The first affected release, the permanent refusal of the slave

@@ -31,10 +31,11 @@ proof:
 shows:
   - scenarios: [killed-twice-without-slave]
     steps: [the cluster recovers once all faults are cleared]
+    log: &refused 'Failed to find a consistent point between masterEpoch:\[EpochEntry\{epoch=1, startOffset=[1-9]'
     failure:
-      - { kind: timeout, id: [group-online] }
+      - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
     sometimes: true
-  - log: 'Failed to find a consistent point between masterEpoch:\[EpochEntry\{epoch=1, startOffset=[1-9]'
+  - log: *refused
     failure:
       - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
       - { kind: timeout, id: [replica-logs-equal] }

@@ -22,7 +22,9 @@ requirement: CTL-REG-50
 proof:
   scenario: rocksdb-slave-restarts
 shows:
+  # A replica has copied the topics, and finds none of them in RocksDB when it starts again.
   - scenarios: [rocksdb-slave-restarts]
     steps: [the master has these topics and consumer groups]
+    log: '^(?![^]*load exist local topic.*topicName=Copied-)[^]*Update slave topic config from master'
     failure:
-      - { kind: assertion }
+      - { kind: assertion, id: [tables-complete] }

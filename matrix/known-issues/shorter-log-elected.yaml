@@ -22,8 +22,4 @@ references: [https://github.com/apache/rocketmq/issues/10578, https://github.com
 proof:
   scenario: longest-log-elected
 requirement: CTL-REG-23
-shows:
-  - scenarios: [longest-log-elected]
-    steps: [the slave with 4 GiB is elected]
-    failure:
-      - { kind: assertion, id: [longest-log-elected] }
+# No symptom: the controllers do not log the offsets that they compare, so any wrong order would look the same.

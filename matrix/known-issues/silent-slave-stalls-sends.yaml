@@ -19,31 +19,22 @@ cause: >-
   the slave leaves the SyncStateSet only when haHousekeepingInterval closes the silent connection.
 references: [https://github.com/apache/rocketmq/pull/9897]
 proof:
-  scenario: all-ack-stall-time
+  scenario: paused-slave-leaves-set
 shows:
-  - scenarios: [all-ack-stall-time]
-    steps: [sends stall for haMaxTimeSlaveNotCatchup and one check]
-    failure:
-      - { kind: timeout }
+  # The master has written to the socket all that the slave lacks, and still counts that slave as in sync.
   - scenarios: [paused-slave-leaves-set]
     settings: {}
     steps: [the slave leaves the SyncStateSet after haMaxTimeSlaveNotCatchup]
     failure:
-      - { kind: timeout }
+      - { kind: timeout, fields: { backlog: sent } }
   # lag-limit/new and check-period/new pass on 5.5.1 if the master no longer records a silent slave as caught up.
   - scenarios: [lag-limit, lag-limit-default]
     settings: {}
     steps: [the slave leaves the SyncStateSet]
     failure:
-      - { kind: timeout }
+      - { kind: timeout, fields: { backlog: sent } }
   - scenarios: [check-period, check-period-default]
     settings: {}
     steps: [two slaves that are paused one after the other leave the SyncStateSet]
     failure:
-      - { kind: timeout }
-  - scenarios: [slave-pause-limit/300]
-    settings: {}
-    steps: [the slave left the SyncStateSet]
-    failure:
-      - { kind: timeout }
-    sometimes: true
+      - { kind: timeout, fields: { backlog: sent } }

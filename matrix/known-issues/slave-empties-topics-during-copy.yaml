@@ -17,9 +17,5 @@ references: [https://github.com/apache/rocketmq/issues/6424, https://github.com/
 proof:
   scenario: slave-topics-during-copy
 requirement: CTL-REG-28
-shows:
-  - scenarios: [slave-topics-during-copy]
-    steps: [the slave keeps these topics and consumer groups]
-    failure:
-      - { kind: assertion, id: [tables-kept] }
+# No symptom: the slave clears its table without a log line, and the failure does not record that the table was empty.
 note: The first affected release was derived from the source. Consumer groups are copied in the same way up to 5.3.1 (issue 6426); that was found in the source, not observed.

@@ -39,11 +39,13 @@ searched: 2026-12-30
 proof:
   scenario: slave-returns-during-partition
 shows:
+  # A broker accepts a replication connection while it is a slave.
   - scenarios: [slave-returns-during-partition]
     steps: [every replica is in the SyncStateSet]
+    log: &accepted 'Change ha to slave success(?:(?!Change ha to master success)[^])*HAService receive new connection'
     failure:
-      - { kind: timeout }
-  - log: 'Change ha to slave success(?:(?!Change ha to master success)[^])*HAService receive new connection'
+      - { kind: timeout, id: [in-sync-state-set] }
+  - log: *accepted
     failure:
       - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
   - in: search

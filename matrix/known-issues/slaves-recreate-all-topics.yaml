@@ -22,17 +22,21 @@ proof:
   on: 5.3.3
 requirement: CTL-REG-02
 shows:
+  # Nobody deletes these topics on the master.
   - scenarios: [slaves-keep-topics]
     steps: [no replica dropped a topic or consumer group]
+    log: &deleted 'delete topic config OK.*topicName=Copied-'
     failure:
       - { kind: assertion, id: [tables-kept] }
     sometimes: true
   - scenarios: [slave-topics-during-copy]
     steps: [the slave keeps these topics and consumer groups]
+    log: *deleted
     failure:
       - { kind: assertion, id: [tables-kept] }
   - scenarios: [topics-after-crash-during-copy]
     steps: [the master has these topics and consumer groups]
+    log: *deleted
     failure:
       - { kind: assertion, id: [tables-complete] }
   - in: audit

@@ -25,4 +25,6 @@ shows:
   - scenarios: [flush-never-completes]
     steps: [another replica becomes master]
     failure:
-      - { kind: timeout }
+      - kind: timeout
+        id: [another-master]
+        fields: { recordedMaster: lost master, lostMaster: alive, candidate: in sync, lastSend: '(?!SEND_OK).*' }

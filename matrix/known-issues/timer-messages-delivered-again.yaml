@@ -28,14 +28,11 @@ shows:
   - log: 'Begin to change to master, .* new Epoch:([2-9]|\d\d)'
     failure:
       - { kind: violation, check: [timer-once], undisturbed: true }
+  # A new master treats the record of a recall as an overdue message, instead of applying it.
   - scenarios: [timers-failover, pending-master-hangs]
     steps: [every timer message is delivered once]
+    logs: ['Begin to change to master, .* new Epoch:([2-9]|\d\d)', Trying do put delete timer msg]
     failure:
       - { kind: violation, check: [timer-once, recalled-never] }
-    sometimes: true
-  - scenarios: [pending-repeated-requests, pending-after-truncation]
-    steps: [every timer message is delivered once]
-    failure:
-      - { kind: violation, check: [timer-once] }
     sometimes: true
 note: Observed in controller mode; for DLedger, found in the source.

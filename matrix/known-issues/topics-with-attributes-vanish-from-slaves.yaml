@@ -30,14 +30,16 @@ requirement: CTL-REG-01
 shows:
   - scenarios: [typed-topics-copied]
     steps: [the slave keeps these topics and consumer groups]
+    log: &refused 'SyncTopicConfig Exception.*\s+.*only add attribute is supported'
     failure:
       - { kind: assertion, id: [tables-kept] }
   - scenarios: [typed-topics-after-failover]
     steps: [every replica has these topics and consumer groups]
+    log: *refused
     failure:
       - { kind: timeout, id: [tables-copied] }
     sometimes: true
-  - log: 'SyncTopicConfig Exception.*\s+.*only add attribute is supported'
+  - log: *refused
     failure:
       - { kind: violation, check: [replica-topics] }
       - { kind: violation, check: [operator-changes], fields: { role: new master, entry: topic } }

@@ -41,11 +41,6 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
     sometimes: true
-  - scenarios: [killed-after-truncation]
-    steps: [all replicas have the same epochs and the same log]
-    failure:
-      - { kind: timeout, id: [replica-logs-equal] }
-    sometimes: true
   # The broker ends before new messages have overwritten the truncated ones.
   - in: search
     failure: [{ check: [replica-log], id: [differs, extra] }, { check: [contents] }, { check: [recovery], id: [sync-state-set] }]

@@ -25,7 +25,9 @@ requirement: CTL-REG-44
 proof:
   scenario: store-pool-fixed-role
 shows:
+  # The dispatcher reads zeros where the first message should be.
   - scenarios: [store-pool-fixed-role]
     steps: [with traffic]
+    log: 'illegal magic code 0x0\s[^]*dispatch message to consume queue error, COMMITLOG OFFSET: 0\s'
     failure:
       - { kind: timeout, id: [acknowledged-delivered] }

@@ -53,6 +53,8 @@ export const symptomSchema = z
     steps: z.array(textSchema).min(1).optional(),
     /** The failure must match one of these signatures. */
     failure: z.array(failureSignatureSchema).min(1),
+    /** Another violation that the same step must have found, if the issue causes this one only together with it. */
+    beside: failureSignatureSchema.optional(),
     /**
      * Settings that replace `hits.settings` for this symptom. They are needed when a scenario observes the defect with
      * settings under which it does less harm.
@@ -63,12 +65,11 @@ export const symptomSchema = z
     /** True if the issue's Byteman rules do not remove this symptom. A source patch must remove every symptom. */
     despiteFix: z.boolean().optional(),
   })
-  .refine((symptom) => hasEvidence(symptom) || (symptom.scenarios && symptom.steps) !== undefined, {
-    error: 'needs "log", "logs", "loses", "delivered", "fields" in each failure, or "scenarios" and "steps"',
-  });
+  .refine(hasEvidence, { error: 'needs "log", "logs", "loses", "delivered", or "fields" in each failure' });
 
 export type IssueSymptom = z.output<typeof symptomSchema>;
 
+/** Scenarios and steps are no evidence, because any other defect can fail the same step. */
 function hasEvidence({
   log,
   logs,

@@ -103,6 +103,7 @@ function matches(
   processes: readonly ProcessEvidence[],
 ): boolean {
   const { role = 'broker', hits } = issue;
+  const { beside } = shown;
   const wasAffected = () =>
     hits === undefined || shown.logs !== undefined
       ? processes.some((process) => hasLoggedAll(process, shown, part))
@@ -111,6 +112,7 @@ function matches(
     shown.failure.some((signature) => matchesFailurePart(signature, part)) &&
     (shown.scenarios === undefined || isScenarioInSymptom(shown, scenario)) &&
     (shown.steps === undefined || shown.steps.some((words) => step.text.includes(words))) &&
+    (beside === undefined || failureParts(step.details).some((other) => matchesFailurePart(beside, other))) &&
     (shown.after === undefined || shown.after.some((ending) => ending === scenario.after)) &&
     (part.server === undefined || role !== 'broker' || hasIssue(part.server.release, issue)) &&
     wasAffected() &&
