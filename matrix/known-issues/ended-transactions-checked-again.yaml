@@ -33,6 +33,12 @@ shows:
       - 'Check transaction\. .*uniqKey=(\w+),(?:(?!After check)[^])*?Check transaction\. .*uniqKey=\1,'
     failure:
       - { kind: violation, check: [committed-once], undisturbed: true }
+  # A master that returns continues where its own checks ended, although its successor has checked since.
+  - logs: &resumed
+      - 'Begin to change to slave[^]*Begin to change to master'
+      - 'After check.* msgOffset=([1-9]\d*) (?:(?!Before check)[^])*?Start transaction check service thread(?:(?!Before check)[^])*Before check.* msgOffset=\1 '
+    failure:
+      - { kind: violation, check: [committed-once], undisturbed: true }
   - scenarios: &failovers [transactions-failover, pending-master-hangs, pending-repeated-requests, pending-after-truncation]
     steps: [every transaction ends once]
     logs: *asked
@@ -42,6 +48,12 @@ shows:
   - scenarios: *failovers
     steps: [every transaction ends once]
     logs: *repeated
+    failure:
+      - { kind: violation, check: [committed-once] }
+    sometimes: true
+  - scenarios: *failovers
+    steps: [every transaction ends once]
+    logs: *resumed
     failure:
       - { kind: violation, check: [committed-once] }
     sometimes: true

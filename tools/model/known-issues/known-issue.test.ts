@@ -69,7 +69,7 @@ test('every id, check and field that an issue refers to is in the source of the 
       ),
     ...signatures
       .flatMap(({ fields = {} }) => Object.keys(fields))
-      .map((name) => String.raw`\bfields: .*[{,]\s+${name}\b`),
+      .map((name) => String.raw`(\bfields: |FailureFields>? \{\n(  .*\n)*?  return ).*[{,]\s+${name}\b`),
   ];
   assert.ok(patterns.length > 30);
   assert.deepEqual(

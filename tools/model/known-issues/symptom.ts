@@ -77,7 +77,8 @@ function hasEvidence({
   delivered,
   failure,
 }: { readonly failure: readonly FailureSignature[] } & Record<string, unknown>): boolean {
-  return (log ?? logs ?? loses ?? delivered) !== undefined || failure.every(({ fields }) => fields !== undefined);
+  const hasFields = ({ fields = {} }: FailureSignature): boolean => Object.keys(fields).length > 0;
+  return (log ?? logs ?? loses ?? delivered) !== undefined || failure.every(hasFields);
 }
 
 export function symptomsIn(
