@@ -20,9 +20,10 @@ proof:
   scenario: controller-probes-hang
 requirement: CTL-REG-30
 shows:
-  # A probe has dropped the controller. The broker later reaches it with other requests, but still counts as dead.
+  # A probe has dropped the controller. The broker later reaches it with other requests, and is refused as dead for longer than
+  # a probe would take.
   - scenarios: [controller-probes-hang]
     steps: [that master counts as alive]
-    log: 'remove unconnected address[^]*Failed to try elect\s.*Failed to elect a new master'
+    log: 'remove unconnected address(?:[^]*?Failed to try elect\s.*Failed to elect a new master){5}'
     failure:
       - { kind: timeout, id: [counts-as-alive] }

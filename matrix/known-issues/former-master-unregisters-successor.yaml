@@ -17,10 +17,10 @@ requirement: CTL-REG-56
 proof:
   scenario: replaced-master-terminated
 shows:
-  # The broker that registered first unregisters, and the NameServer removes the whole group although another has registered.
+  # The broker that registered first unregisters, and the NameServer removes the whole group although another is still registered.
   - scenarios: [replaced-master-terminated]
     steps: [stays listed as master]
-    log: 'new broker registered, (.+?) HAService[^]*new broker registered[^]*remove addr from brokerAddrTable OK, \1\s.*remove name from brokerAddrTable OK'
+    log: 'new broker registered, (.+?) HAService(?:(?!remove addr)[^])*? HAService: (?:(?!remove addr)[^])*?remove addr from brokerAddrTable OK, \1\s.*remove name from brokerAddrTable OK'
     failure:
       - { kind: lapse, id: [master-still-listed] }
       - { kind: assertion, id: [master-still-listed] }
