@@ -1,9 +1,12 @@
 # The edition of the catalogue that added each known or simulated issue. The others belong to edition 1.
 # Give a new issue a higher edition than any released one, so that older files of --known-failing do not rule it out.
+batch-queue-stops-slave-start: 5
+cold-data-limits-not-copied: 5
 commits-missed-while-slave-hangs: 2
 confirm-offset-within-message: 2
 consumer-from-slave-is-corrected: 2
 controller-applies-entries-twice: 2
+controller-forgets-changed-settings: 5
 crashed-replica-ignores-longer-log: 2
 dledger-crash-hides-messages: 2
 dledger-leader-resumes-with-shorter-log: 2
@@ -20,11 +23,13 @@ former-master-keeps-its-progress: 2
 log-deleted-before-queues-are-flushed: 2
 new-controller-decides-on-old-state: 2
 old-connection-replaces-master: 2
+pending-offset-reset-lost-in-failover: 5
 pop-offset-outlives-checkpoint: 2
 progress-outlives-power-loss: 2
 promoted-slave-loses-unflushed-log: 2
 promoted-slave-skips-late-timers: 2
 promotion-waits-for-half-a-message: 2
+queue-locks-lost-in-failover: 5
 queue-rebuild-covers-ten-files: 2
 queues-wrong-after-power-loss: 2
 reelected-master-sends-past-its-epoch: 2
@@ -34,6 +39,7 @@ shorter-log-leads: 2
 slave-follows-foreign-master: 3
 slave-keeps-truncated-epochs: 4
 split-handshake-loses-slave-id: 2
+static-topic-mappings-not-copied: 5
 timer-checkpoint-ahead-of-timer-log: 2
 timer-slot-outlives-its-entries: 2
 transaction-discarded-while-commits-fail: 2

@@ -2,7 +2,7 @@ import { Given, When } from '@cucumber/cucumber';
 import { prometheusExporterSettings } from '../tools/lab/assertions/controllers/controller-metrics.ts';
 import { fillSingleQueue } from '../tools/lab/assertions/replication/copied-queue.ts';
 import { ForwardedTimers } from '../tools/lab/assertions/messages/forwarded-timers.ts';
-import { commitLightQueueOffset } from '../tools/lab/assertions/metadata/light-queue-offset.ts';
+import { makeRecord, stepRecords } from '../tools/lab/assertions/metadata/records/step-records.ts';
 import { ManyTopicsCopyCheck } from '../tools/lab/assertions/metadata/many-topics.ts';
 import { settingPrerequisite } from '../tools/lab/settings/step-traits.ts';
 import { after, beforeCluster } from './support/after.ts';
@@ -39,7 +39,7 @@ When(
   'a consumer group of a light message queue commits an offset',
   declares({ needsRelease5: true, needs: [settingPrerequisite('broker', 'enableLmq')] }),
   async function (this: SwitchlabWorld) {
-    await commitLightQueueOffset(this.trial);
+    await makeRecord(this.trial, stepRecords.lightOffset);
   },
 );
 

@@ -9,7 +9,7 @@ import {
 import { assertReportsBacklog } from '../tools/lab/upgrade/reported-backlog.ts';
 import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/upgrade/scenarios/spelled-plan.ts';
 import { assertOldLogIsIgnored } from '../tools/lab/upgrade/stores/unread-log.ts';
-import { awaitUnusedMetadata, createUnusedMetadata } from '../tools/lab/upgrade/stores/unused-metadata.ts';
+import { awaitUnusedMetadata, rememberUnusedMetadata } from '../tools/lab/upgrade/stores/unused-metadata.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { allOf, declares, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
@@ -134,13 +134,13 @@ Then(
 const unusedMetadata = 'a topic and a consumer group that no client uses';
 
 Given(unusedMetadata, afterCluster, async function (this: SwitchlabWorld) {
-  await createUnusedMetadata(this.upgrade.site, { deadlineMs: this.profile.deadlines.online });
+  for (const trial of this.upgrade.originalGroups) await rememberUnusedMetadata(trial);
 });
 
 Then(
   'every replica still has that topic and that consumer group',
   allOf(after(unusedMetadata), afterCluster),
   async function (this: SwitchlabWorld) {
-    await awaitUnusedMetadata(this.upgrade.site, { deadlineMs: this.profile.deadlines.online });
+    for (const trial of this.upgrade.originalGroups) await awaitUnusedMetadata(trial);
   },
 );

@@ -20,3 +20,4 @@ shows:
   - in: audit
     failure:
       - { check: [operator-changes], fields: { role: 'slave|new master', entry: deleted, seen: 'none, offset=[67]' } }
+      - { check: [operator-changes], fields: { role: 'slave|new master', entry: deleted, requests: GET_ALL_CONSUMER_OFFSET } }

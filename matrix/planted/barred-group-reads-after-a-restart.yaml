@@ -8,4 +8,4 @@ changes:
       if (version
 noticedBy:
   - read-permission-survives-restart
-says: the group may read
+says: readable=true

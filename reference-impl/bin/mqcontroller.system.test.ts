@@ -45,7 +45,7 @@ async function start(running: AsyncDisposableStack, file: string, home: string):
   throw new Error(`not ready: ${seen}`);
 }
 
-test('a killed controller recovers its committed state, and takes its settings from its file again', async (t) => {
+test('a killed controller recovers its committed state, and the settings that an operator changed', async (t) => {
   const { address, file, folder } = await setUp(t);
   await using running = new AsyncDisposableStack();
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
@@ -76,14 +76,14 @@ test('a killed controller recovers its committed state, and takes its settings f
   assert.match(await settings(), /^enableElectUncleanMaster=true$[^]*^jRaftSnapshotIntervalSecs=60$/m);
   const updated = readFileSync(join(folder, 'controller/controller.properties'), 'utf8');
   assert.match(updated, /^enableElectUncleanMaster=true$/m);
-  assert.equal(readFileSync(file, 'utf8'), written);
+  assert.ok(readFileSync(file, 'utf8').startsWith(written));
   first.kill('SIGKILL');
   await once(first, 'exit');
   client.disconnect(address);
 
   const second = await start(running, file, folder);
   assert.equal(String((await ask(RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, {}, '["broker-a"]')).body), before);
-  assert.match(await settings(), /^enableElectUncleanMaster=false$/m);
+  assert.match(await settings(), /^enableElectUncleanMaster=true$/m);
   second.kill('SIGTERM');
   const [code] = (await once(second, 'exit')) as [number];
   assert.equal(code, 0);

@@ -29,6 +29,7 @@ export interface TopicConfig {
   readonly readQueueNums: number;
   readonly writeQueueNums: number;
   readonly perm: number;
+  readonly topicFilterType?: 'SINGLE_TAG' | 'MULTI_TAG';
   readonly order?: boolean;
   readonly topicSysFlag?: number;
   /** Changes to the topic's attributes, in the form `+key=value,-key`. Only release 5 supports them. */
@@ -156,7 +157,7 @@ export function createBrokerCalls(remoting: RemotingClient): BrokerCalls {
         readQueueNums: topic.readQueueNums,
         writeQueueNums: topic.writeQueueNums,
         perm: topic.perm,
-        topicFilterType: 'SINGLE_TAG',
+        topicFilterType: topic.topicFilterType ?? 'SINGLE_TAG',
         topicSysFlag: topic.topicSysFlag ?? 0,
         order: topic.order ?? false,
         attributes: topic.attributes,

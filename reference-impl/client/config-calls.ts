@@ -40,7 +40,7 @@ export function createConfigCalls(remoting: RemotingClient): ConfigCalls {
 }
 
 /** Parses plain `key=value` lines. Servers write no escapes, although Java reads the text as java.util.Properties. */
-function configLines(text: string): [key: string, value: string][] {
+export function configLines(text: string): [key: string, value: string][] {
   const lines = text.split('\n').filter((line) => line.includes('='));
   return lines.map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]);
 }

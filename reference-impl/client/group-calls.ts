@@ -14,6 +14,7 @@ import { type SubscriptionGroup, subscriptionGroupJson } from './subscription-gr
 const lockBatchMq = commandWithoutFields(RequestCode.LOCK_BATCH_MQ);
 const getAllSubscriptionGroupConfig = commandWithoutFields(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG);
 const updateAndCreateSubscriptionGroup = commandWithoutFields(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP);
+const setMessageRequestMode = commandWithoutFields(RequestCode.SET_MESSAGE_REQUEST_MODE);
 
 export interface QueueProgress {
   readonly queue: MessageQueue;
@@ -50,6 +51,14 @@ export interface QueueLock {
   readonly queues: readonly MessageQueue[];
 }
 
+/** How a consumer group receives the messages of a topic. */
+export interface RequestMode {
+  readonly topic: string;
+  readonly consumerGroup: string;
+  readonly mode: 'PULL' | 'POP';
+  readonly popShareQueueNum: number;
+}
+
 /** Requests to one broker about consumer groups. Each throws `RefusedError` if the broker refuses. */
 export interface GroupCalls {
   /** Groups that consume the topic, online or with stored offsets. */
@@ -67,6 +76,8 @@ export interface GroupCalls {
    * @param readable if given, sets the permission first
    */
   mayRead(address: string, group: string, topic: string, readable?: boolean): Promise<boolean>;
+  /** Like `mqadmin setConsumeMode`. Release 5 only. */
+  setRequestMode(address: string, mode: RequestMode): Promise<void>;
   /** Deletes a subscription group. Also succeeds if the group does not exist. */
   deleteSubscriptionGroup(address: string, groupName: string, withOffsets: boolean): Promise<void>;
 }
@@ -119,6 +130,9 @@ export function createGroupCalls(remoting: RemotingClient, release: Release): Gr
     async mayRead(address, group, topic, readable) {
       const { body } = await callCommand(remoting, address, updateAndGetGroupForbidden, { group, topic, readable });
       return (parseJsonBody(body) as { readable: boolean }).readable;
+    },
+    async setRequestMode(address, mode) {
+      await callCommand(remoting, address, setMessageRequestMode, {}, Buffer.from(JSON.stringify(mode)));
     },
     async deleteSubscriptionGroup(address, groupName, withOffsets) {
       const flag = release === 'new' ? { cleanOffset: withOffsets } : { removeOffset: withOffsets };

@@ -2,9 +2,10 @@ import type { AddressBook } from '../base/address.ts';
 import type { Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import { createRemotingClient } from '../remoting/client.ts';
-import type { Account, ClientTls } from '../remoting/types.ts';
+import type { Account, ClientTls, RemotingCommand, RequestInit } from '../remoting/types.ts';
 import { type AccountCalls, createAccountCalls } from './account-calls.ts';
 import { type BrokerCalls, createBrokerCalls } from './broker-calls.ts';
+import { callTimeoutMs } from './call.ts';
 import { type ConfigCalls, createConfigCalls } from './config-calls.ts';
 import { type ControllerCalls, createControllerCalls } from './controller-calls.ts';
 import { createGroupCalls, type GroupCalls } from './group-calls.ts';
@@ -43,6 +44,8 @@ export interface Operator
     AccountCalls,
     UserCalls,
     AsyncDisposable {
+  /** Sends any request, and returns the response regardless of its code. */
+  ask(address: string, request: RequestInit): Promise<RemotingCommand>;
   close(): Promise<void>;
 }
 
@@ -63,6 +66,7 @@ export function createOperator({ namesrvAddrs, ...client }: BaseClientOptions): 
     ...createConfigCalls(remoting),
     ...createAccountCalls(remoting),
     ...createUserCalls(remoting),
+    ask: (address, request) => remoting.invoke(address, request, callTimeoutMs),
     close,
     [Symbol.asyncDispose]: close,
   };

@@ -23,6 +23,12 @@ export interface SubscriptionGroup {
     readonly groupRetryPolicy: GroupRetryPolicy;
     readonly groupSysFlag: number;
     readonly consumeTimeoutMinute: number;
+    readonly subscriptionDataSet?: readonly {
+      readonly topic: string;
+      readonly expressionType: string;
+      readonly expression: string;
+      readonly version: number;
+    }[];
     readonly attributes: Readonly<Record<string, string>>;
   };
 }

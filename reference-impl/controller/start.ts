@@ -15,7 +15,7 @@ import {
   controllerMembers,
   controllerServerKeys,
 } from '../config/controller.ts';
-import { createLiveConfig } from '../config/live.ts';
+import { createLiveConfig, withUpdatesAddedTo } from '../config/live.ts';
 import { raftHeartbeatOverrideMs, raftTimings } from '../dledger/timings.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { createRemotingServer } from '../remoting/server.ts';
@@ -34,8 +34,8 @@ export interface ControllerOptions {
   readonly log: Log;
   readonly addressBook: AddressBook;
   /**
-   * The path of the configuration file given with `-c`, or '' if there is none. The controller never writes this file:
-   * it saves configuration updates to `configStorePath`, which it never reads.
+   * The path of the configuration file given with `-c`, or '' if there is none. Configuration updates are added to it,
+   * because the controller never reads `configStorePath`, where it saves the whole configuration.
    */
   readonly configFile?: string;
   /** The TLS settings of the controller's server and client. By default only plaintext connections are used. */
@@ -98,7 +98,7 @@ async function startLocked(options: LockedOptions): Promise<RunningServer> {
     plausible: isDecodableEventBody,
   });
   const { port } = parseAddress(members.selfAddress);
-  const settings = createLiveConfig(
+  const live = createLiveConfig(
     controllerServerKeys,
     'new',
     { ...config, listenPort: port },
@@ -106,6 +106,7 @@ async function startLocked(options: LockedOptions): Promise<RunningServer> {
     log,
     configFile,
   );
+  const settings = withUpdatesAddedTo(configFile === config.configStorePath ? '' : configFile, live, log);
   const client = createRemotingClient({ release: 'new', log, addressBook, tls: tls?.client });
   const server = createRemotingServer({
     release: 'new',

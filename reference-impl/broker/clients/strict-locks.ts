@@ -24,12 +24,15 @@ export interface QuorumQueueLocksOptions {
 
 /**
  * Queue locks with `lockInStrictMode`. A lock needs a majority of `totalReplicas`, so that two clients cannot hold the
- * same queue during a network partition.
+ * same queue during a network partition. Without that setting, a master in controller mode passes each request on to
+ * its slaves and does not wait for them, so that a successor knows the owners.
  */
 export class QuorumQueueLocks {
   readonly #options: QuorumQueueLocksOptions;
   /** The other replicas' addresses, as last reported by a NameServer. */
   #others: readonly string[] = [];
+  /** By the time this resolves, the other replicas have been sent every request that is passed on. */
+  #passedOn: Promise<void> = Promise.resolve();
 
   constructor(options: QuorumQueueLocksOptions) {
     this.#options = options;
@@ -39,6 +42,7 @@ export class QuorumQueueLocks {
   async lock(request: LockRequest): Promise<readonly MessageQueue[]> {
     const { config, locks } = this.#options;
     const lockedHere = locks.lock(request);
+    this.#passOn(RequestCode.LOCK_BATCH_MQ, { ...request, mqSet: lockedHere });
     const majority = Math.floor(config().totalReplicas / 2) + 1;
     if (request.onlyThisBroker || !config().lockInStrictMode || majority <= 1 || lockedHere.length === 0)
       return lockedHere;
@@ -53,6 +57,7 @@ export class QuorumQueueLocks {
   async unlock(request: LockRequest): Promise<void> {
     const { config, locks, remotingClient } = this.#options;
     locks.unlock(request);
+    this.#passOn(RequestCode.UNLOCK_BATCH_MQ, request);
     if (request.onlyThisBroker || !config().lockInStrictMode || config().totalReplicas <= 1) return;
     const unlock = { code: RequestCode.UNLOCK_BATCH_MQ, body: bodyOf(request) };
     // Ignore failures: the lock expires after a minute anyway.
@@ -60,6 +65,17 @@ export class QuorumQueueLocks {
       remotingClient.invoke(address, unlock, memberTimeoutMs),
     );
     await Promise.allSettled(unlockRequests);
+  }
+
+  #passOn(code: number, request: LockRequest): void {
+    const { config, remotingClient } = this.#options;
+    const { enableControllerMode, lockInStrictMode } = config();
+    if (!enableControllerMode || lockInStrictMode || request.onlyThisBroker || request.mqSet.length === 0) return;
+    const copy = { code, body: bodyOf(request) };
+    // Keep the order, because a lock that overtook its release would block the queue for a minute after a failover.
+    this.#passedOn = Promise.all([this.#members(), this.#passedOn]).then(([members]) => {
+      for (const address of members) remotingClient.invoke(address, copy, memberTimeoutMs).catch(() => undefined);
+    });
   }
 
   /** Returns the keys of the queues that one replica grants, or none if it fails. */

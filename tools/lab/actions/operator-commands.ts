@@ -1,6 +1,5 @@
 import { OffsetReset } from '../assertions/metadata/offset-reset.ts';
-import { forbidGroupToRead } from '../assertions/metadata/read-permission.ts';
-import { switchGroupToPop } from '../assertions/metadata/request-mode.ts';
+import { makeRecord, stepRecords } from '../assertions/metadata/records/step-records.ts';
 import { failoverModes, prerequisites, type StepTraits } from '../settings/step-traits.ts';
 import type { Trial } from '../trial/trial.ts';
 import { setTopicPermission, wipeWritePermission } from './operator.ts';
@@ -18,8 +17,43 @@ export const operatorCommands: Readonly<Record<string, OperatorCommand>> = {
     carryOut: (trial) => trial.with(OffsetReset).reset(),
     traits: { ...afterTraffic, modes: failoverModes },
   },
-  'switches a consumer group to POP': { carryOut: switchGroupToPop, traits: { ...afterTraffic, needsRelease5: true } },
-  'forbids a consumer group to read': { carryOut: forbidGroupToRead, traits: { ...afterTraffic, needsRelease5: true } },
+  'switches a consumer group to POP': {
+    carryOut: (trial) => makeRecord(trial, stepRecords.requestMode),
+    traits: { ...afterTraffic, needsRelease5: true },
+  },
+  'forbids a consumer group to read': {
+    carryOut: (trial) => makeRecord(trial, stepRecords.readPermission),
+    traits: { ...afterTraffic, needsRelease5: true },
+  },
+  'resets the offset of a running consumer': {
+    carryOut: (trial) => trial.with(OffsetReset).resetRunningConsumer(),
+    traits: {
+      ...afterTraffic,
+      modes: failoverModes,
+      needsRelease5: true,
+      gives: ['an operator sets a consumer group back'],
+    },
+  },
+  'creates a static topic': {
+    carryOut: (trial) => makeRecord(trial, stepRecords.staticTopic),
+    traits: { needsRelease5: true },
+  },
+  'creates a static topic on every replica': {
+    carryOut: (trial) => makeRecord(trial, stepRecords.staticTopic, trial.running),
+    traits: { needsRelease5: true, gives: ['an operator creates a static topic'] },
+  },
+  'creates a topic with batch queues': {
+    carryOut: (trial) => makeRecord(trial, stepRecords.batchTopic),
+    traits: { needsRelease5: true },
+  },
+  'limits the cold data of a consumer group': {
+    carryOut: (trial) => makeRecord(trial, stepRecords.coldDataLimit),
+    traits: { needsRelease5: true },
+  },
+  'limits the cold data of a consumer group on every replica': {
+    carryOut: (trial) => makeRecord(trial, stepRecords.coldDataLimit, trial.running),
+    traits: { needsRelease5: true, gives: ['an operator limits the cold data of a consumer group'] },
+  },
   'wipes the write permission of the group': { carryOut: wipeWritePermission, traits: {} },
   'makes the topic read-only': { carryOut: (trial) => setTopicPermission(trial, 4), traits: {} },
   'makes the topic writable again': { carryOut: (trial) => setTopicPermission(trial, 6), traits: {} },

@@ -15,7 +15,11 @@ export async function assertRunningSetting(trial: Trial, role: Role, key: string
   if (servers.length === 0) throw new Inconclusive(`Nothing was checked: no ${role} runs.`);
   for (const server of servers) {
     const actual = (await reportedConfig(trial, server)).get(key);
-    if (actual !== value) throw new ConditionFailure(`${server.name} has ${key}=${actual}, not ${value}.`);
+    if (actual !== value)
+      throw new ConditionFailure(`${server.name} has ${key}=${actual}, not ${value}.`, {
+        id: 'running-setting',
+        fields: { key, seen: String(actual) },
+      });
   }
   trial.observe(key, value, `${servers.map(({ name }) => name).join(', ')}: ${key}=${value}`);
 }

@@ -38,8 +38,7 @@ import { TopicDeletionCheck } from './metadata/deleted-topic.ts';
 import { assertEpochFile } from './replication/epoch-file.ts';
 import { ForwardedTimers } from './messages/forwarded-timers.ts';
 import { ReadOnlyUser } from './metadata/read-only-user.ts';
-import { awaitGroupForbiddenToRead } from './metadata/read-permission.ts';
-import { awaitGroupInPopMode } from './metadata/request-mode.ts';
+import { awaitRecord, stepRecords } from './metadata/records/step-records.ts';
 import { OffsetReset } from './metadata/offset-reset.ts';
 import {
   assertStaysUnwritable,
@@ -49,7 +48,6 @@ import {
   awaitActingMaster,
   assertStayListed,
 } from './roles/group.ts';
-import { awaitLightQueueOffset } from './metadata/light-queue-offset.ts';
 import { assertLogBeginsAt } from './replication/log-files.ts';
 import { ManyTopicsCopyCheck } from './metadata/many-topics.ts';
 import { assertElected, awaitListedAsMaster, awaitListedAsSlave, assertStaysListedAsMaster } from './roles/masters.ts';
@@ -180,17 +178,17 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     after('a topic with messages is deleted'),
   ),
   'has that offset': ofEach(
-    awaitLightQueueOffset,
+    awaitRecord(stepRecords.lightOffset),
     copies,
     after('a consumer group of a light message queue commits an offset'),
   ),
   'has that consumer group in POP mode': ofEach(
-    awaitGroupInPopMode,
+    awaitRecord(stepRecords.requestMode),
     copies,
     after('an operator switches a consumer group to POP'),
   ),
   'forbids that consumer group to read': ofEach(
-    awaitGroupForbiddenToRead,
+    awaitRecord(stepRecords.readPermission),
     copies,
     after('an operator forbids a consumer group to read'),
   ),

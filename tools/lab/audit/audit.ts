@@ -18,7 +18,8 @@ import { FinalRestartMessages } from './ending-messages.ts';
 import type { KnownIssueFilter } from './known-findings.ts';
 import { type TriggerAvoidanceCheck, knownLossReason, noteSkippedTrigger, triggerScenarios } from './loss-triggers.ts';
 import { ScenarioMessageCheck } from './scenario-messages.ts';
-import { SettingChangeCheck } from './changes/changed-settings.ts';
+import { RunningSettings } from '../assertions/metadata/records/running-settings.ts';
+import { lostMessageTypes, lostSettings } from './kept-records.ts';
 import { canRunCapabilityCheck } from './declared-capabilities.ts';
 import { GroupAudit } from './group-audit.ts';
 import { failRestartedMaster, restartAll } from './restart.ts';
@@ -89,7 +90,7 @@ export class Audit {
     await this.#checkClients();
     await this.#runEndings(assigned);
     this.#checks.noteUncheckedClients();
-    this.#assertNone(await this.#checks.changes.changeMessageTypes());
+    this.#assertNone(await lostMessageTypes(this.#trial));
   }
 
   /**
@@ -115,6 +116,10 @@ export class Audit {
 
   get explainedViolations(): KnownIssueFilter['explainedViolations'] {
     return this.#known.explainedViolations;
+  }
+
+  get checks(): GroupAudit {
+    return this.#checks;
   }
 
   get knownLosses(): KnownLosses {
@@ -275,15 +280,14 @@ export class Audit {
   }
 
   async #restart(ending: 'planned' | 'killed', awaitsFlush: boolean): Promise<Violation[]> {
-    const settings = new SettingChangeCheck(this.#trial);
-    const undone = await settings.change();
+    await this.#trial.with(RunningSettings).change();
     // Flush the traffic's offsets first. Otherwise their flush would also persist the last change, even if the broker
     // failed to mark it dirty.
     if (awaitsFlush) await this.#awaitOffsetFlush();
     await this.#checks.changes.beginRestart();
     if (awaitsFlush && ending === 'killed') await this.#awaitOffsetFlush();
     const found = await restartAll(this.#trial, ending === 'planned' ? 'terminated' : 'killed', this.#avoids);
-    return [...undone, ...found, ...(await settings.forgotten())];
+    return [...found, ...(await lostSettings(this.#trial))];
   }
 
   /** Waits until the brokers must have flushed their current consumer offsets. No request reports whether they have. */

@@ -5,9 +5,8 @@ import { compareReplicas } from '../assertions/replication/replica-comparison.ts
 import type { Violation } from '../judge/history/ledger.ts';
 import { checkApplication } from './application/check-application.ts';
 import { applicationName } from './application/copied-topics.ts';
-import { awaitChangesCopiedToSlaves } from './changes/copied-changes.ts';
-import { lostChanges } from './changes/lost-changes.ts';
-import { type OperatorChangeOptions, OperatorChanges } from './changes/operator-changes.ts';
+import { type OperatorChangeOptions, OperatorChanges } from '../assertions/metadata/records/operator-changes.ts';
+import { lostChanges, uncopiedChanges } from './kept-records.ts';
 import { canRunCapabilityCheck } from './declared-capabilities.ts';
 import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
 import { KnownIssueFilter, knownIssueReporter } from './known-findings.ts';
@@ -17,7 +16,6 @@ import { whyClientsAreNotServed } from './served-clients.ts';
 import type { Trial } from '../trial/trial.ts';
 import { auditChecks } from '../assertions/checks/audit-checks.ts';
 import { checkStaleRoutes } from './listed-routes.ts';
-import { clientReleaseOf } from '../assertions/group/group-evidence.ts';
 import { ensureReaderGroupsExist } from '../assertions/checks/reader-groups.ts';
 import { runCheck } from '../assertions/checks/check.ts';
 
@@ -47,13 +45,8 @@ export class GroupAudit {
       evidenceFolder: trial.replicas[0]!.prepared.evidenceFolder,
       onIssue: knownIssueReporter(trial.observe),
     });
-    this.changes = new OperatorChanges({
-      ...timing,
-      observer: trial.observer,
-      group: trial.group,
-      hasRelease4: clientReleaseOf(trial) === 'old',
-      postponesMessageTypes: this.known.postponesMessageTypes,
-    });
+    this.changes = trial.with(OperatorChanges);
+    this.changes.options = { ...timing, postponesMessageTypes: this.known.postponesMessageTypes };
   }
 
   /** Records the state that the group must keep. Call it once the group has messages. */
@@ -76,12 +69,12 @@ export class GroupAudit {
   }
 
   lostChanges(): Promise<readonly Violation[]> {
-    return lostChanges(this.#trial, this.changes, this.known);
+    return lostChanges(this.#trial, this.known);
   }
 
-  /** Waits until the slaves have the operator's changes, and returns what they still lack. */
-  uncopiedChanges(): Promise<Violation[]> {
-    return awaitChangesCopiedToSlaves(this.#trial, this.changes, this.known);
+  /** Waits until the slaves answer as their master does, and returns what still differs. */
+  uncopiedChanges(): Promise<readonly Violation[]> {
+    return uncopiedChanges(this.#trial, this.known);
   }
 
   async conflictingControllers(): Promise<Violation[]> {
@@ -100,7 +93,9 @@ export class GroupAudit {
     const found = await awaitAllThenThrow([
       checkStaleRoutes(trial),
       ...(this.#readsRaftLogs() ? [divergentControllers(trial)] : []),
-      ...auditChecks.filter(({ followsApplication }) => !followsApplication).map((check) => runCheck(trial, check)),
+      ...auditChecks
+        .filter((check) => !check.followsApplication && !check.hasOwnOccasions)
+        .map((check) => runCheck(trial, check)),
     ]);
     return found.flat();
   }

@@ -1,6 +1,6 @@
 import { type Violation } from '../judge/history/ledger.ts';
 import { staleRoutes } from '../assertions/roles/stale-routes.ts';
-import { deletedTopic, metadataEntries } from './changes/changed-entries.ts';
+import { deletedTopic } from '../assertions/metadata/records/seeded-changes.ts';
 import type { Trial } from '../trial/trial.ts';
 
 export async function checkStaleRoutes(group: Trial): Promise<Violation[]> {
@@ -18,9 +18,9 @@ async function deletedTopics(group: Trial): Promise<string[]> {
   );
   if (new Set(masters.slice(masters.findIndex((name) => name !== null))).size > 1) return [];
   const running = group.replicas.filter(({ isRunning }) => isRunning);
-  const states = running.map(({ address }) => metadataEntries.deletedTopic.read(operator, address));
+  const states = running.map(({ address }) => operator.topicConfigs(address));
   const isDeleted = (await Promise.allSettled(states)).every(
-    (settled) => settled.status === 'fulfilled' && settled.value === 'none',
+    (settled) => settled.status === 'fulfilled' && !(deletedTopic in settled.value),
   );
   return isDeleted ? [deletedTopic] : [];
 }

@@ -1,7 +1,7 @@
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import { type Violation, violationsFromRows } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
-import { leavesOutCopiedTables } from './changes/refused-copy.ts';
+import { leavesOutCopiedTables } from '../assertions/metadata/copy-permission.ts';
 
 interface StoredQueue {
   readonly topic: string;

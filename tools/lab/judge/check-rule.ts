@@ -23,6 +23,15 @@ export interface CheckRule<Row extends object = object> {
   violations(observed: readonly Row[]): readonly object[];
   /** The evidence by which known issues recognize their mechanism in the violating rows. */
   fields?(violating: readonly Row[]): FailureFields;
+  /**
+   * Makes each violating row a violation of its own, so that a known issue explains only its row. It takes the place of
+   * `symptom` and `fields`.
+   */
+  describe?(violating: Row): {
+    readonly text: string;
+    readonly fields: FailureFields;
+    readonly rows: readonly object[];
+  };
 }
 
 export const checkNameOf = ({ id, reportedAs }: CheckRule): string => reportedAs?.check ?? id;

@@ -11,7 +11,6 @@ import { type CheckName, isLoss } from './checks.ts';
 import { type MessagesReading, isAnomalyTolerated } from './history/messages-reading.ts';
 import { judgeMessages } from './messages/messages.ts';
 import { type ProbeReading, judgeProbe } from './probes.ts';
-import { type TablesReading, judgeMetadataTables } from './tables.ts';
 import { judgeTimeline } from './timeline.ts';
 import type { TimelineReading } from './history/timeline-reading.ts';
 import { type CheckReading, judgeCheck } from './observed-check.ts';
@@ -23,7 +22,6 @@ export type HistoryReading =
   | ReplicasReading
   | RecoveryReading
   | TimelineReading
-  | TablesReading
   | ProbeReading
   | CheckReading
   | RequiredChecks
@@ -98,7 +96,6 @@ export class Judge {
     if (reading.type === 'messages') return judgeMessages(reading, earlier);
     if (reading.type === 'required') return { fates: new Map(), violations: [], checked: [] };
     if (reading.type === 'timeline') return judgeTimeline(reading);
-    if (reading.type === 'tables') return judgeMetadataTables(reading);
     if (reading.type === 'probe') return judgeProbe(reading);
     if (reading.type === 'check') return judgeCheck(reading, this.#rules);
     if (reading.type === 'recovery') return judgeRecovery(reading);

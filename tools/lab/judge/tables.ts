@@ -1,9 +1,6 @@
-// Judges whether brokers keep the topics, consumer groups and offsets that an operator changed.
-import type { BaseReading } from './history/reading.ts';
-import type { Judgement } from './account.ts';
+// Decides which of an operator's changes of topics, consumer groups and offsets a broker must have.
+import type { Comparison } from './answers.ts';
 import type { TimedEvent } from './history/events.ts';
-import type { Violation } from './history/ledger.ts';
-import { checksIfEvidence } from './checks.ts';
 import { faultFreePeriods } from './history/fault-free-periods.ts';
 import { offsetFlushDeadlineMs } from './invariants/offset-flush.ts';
 
@@ -11,13 +8,13 @@ import { offsetFlushDeadlineMs } from './invariants/offset-flush.ts';
  * How long a slave may take to copy a metadata change. `SlaveSynchronize` runs every few seconds, and copies the
  * metadata tables when its last copy is a minute old.
  */
-export const metadataCopyDeadlineMs = 75_000;
+const metadataCopyDeadlineMs = 75_000;
 
 /** A metadata change that an operator asked a master for. */
-export interface MetadataChange<Entry extends string = string> {
+export interface MetadataChange<Entry extends string = string, Value = string> {
   readonly entry: Entry;
   /** The entry's value after the change. */
-  readonly value: string;
+  readonly value: Value;
   readonly master: string;
   readonly answeredMs: number;
   /** The brokers that had the change when it was acknowledged. */
@@ -26,67 +23,39 @@ export interface MetadataChange<Entry extends string = string> {
   readonly isUnanswered?: true;
 }
 
-/** The value that one broker has for an entry of its metadata tables. */
-export interface TableValue {
-  readonly broker: string;
+/** What one server answers about a record, and what it may answer. */
+export interface RecordComparison extends Comparison {
+  readonly server: string;
+  readonly role?: 'master' | 'new master' | 'slave';
   readonly entry: string;
-  /** The entry in words, such as `the topic Orders`. */
+  /** The record in words, such as `the topic Orders`. */
   readonly what: string;
-  readonly value: string;
+  /** Where the allowed answers come from. Default: the master on which an operator changed the record. */
+  readonly against?: 'master' | 'restart';
 }
 
-export interface TablesReading extends BaseReading {
-  readonly type: 'tables';
-  readonly group: string;
-  readonly events: readonly TimedEvent[];
-  readonly changes: readonly MetadataChange[];
-  readonly master: string | null;
-  /** The values that the brokers have. Reading them began at `readMs`. */
-  readonly values: readonly TableValue[];
-  readonly readMs: number;
-  readonly offsetFlushMs: number;
-}
-
-export function judgeMetadataTables(reading: Omit<TablesReading, 'atMs'>): Judgement {
-  const { group, events, changes, master, values, readMs, offsetFlushMs } = reading;
-  const required = values.flatMap((seen) => {
-    const made = changes.filter(({ entry }) => entry === seen.entry);
-    const allowed = allowedMetadataValues(made, seen.broker, events, group, readMs, offsetFlushMs);
-    return allowed === null ? [] : { seen, made: made.filter(({ isUnanswered }) => !isUnanswered), allowed };
-  });
-  const violations = required
-    .filter(({ seen, allowed }) => !allowed.includes(seen.value))
-    .map(({ seen, made }) =>
-      lostChangeViolation(
-        seen,
-        seen.broker !== master ? 'slave' : master === made.at(-1)!.master ? 'master' : 'new master',
-        made,
-      ),
-    );
-  return { fates: new Map(), violations, checked: checksIfEvidence(required.length > 0, 'operator-changes') };
-}
-
-export function lostChangeViolation(
-  { broker, entry, what, value }: TableValue,
-  role: 'master' | 'new master' | 'slave',
-  made: readonly MetadataChange[],
-): Violation {
-  const text = `${broker}, the ${role}, has ${value} for ${what}, but an operator had set it to ${made.at(-1)!.value}`;
-  return { check: 'operator-changes', fields: { role, entry, seen: value }, text, rows: made };
+/** A master is new if another one acknowledged the last of these changes. */
+export function roleOf(
+  broker: string,
+  master: string | null,
+  made: readonly MetadataChange<string, unknown>[],
+): RecordComparison['role'] {
+  if (broker !== master) return 'slave';
+  return master === made.findLast(({ isUnanswered }) => !isUnanswered)?.master ? 'master' : 'new master';
 }
 
 /**
  * Returns the values that a broker may have for an entry: that of the last change it must have, and those of later
  * changes. Returns null if no change is required, for example because an intervening master may have lacked it.
  */
-export function allowedMetadataValues(
-  changes: readonly MetadataChange[],
+export function allowedMetadataValues<Value>(
+  changes: readonly MetadataChange<string, Value>[],
   broker: string,
   history: readonly TimedEvent[],
   group: string,
   nowMs: number,
   offsetFlushMs = Infinity,
-): readonly string[] | null {
+): readonly Value[] | null {
   const calm = faultFreePeriods(history, brokersIn(history, group));
   const last = changes.findLastIndex(({ entry, master, knownTo, answeredMs, isUnanswered }) => {
     if (isUnanswered) return false;

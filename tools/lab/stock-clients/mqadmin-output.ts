@@ -1,5 +1,5 @@
 import { lt, minor, patch } from 'semver';
-import { typedTopicName } from '../audit/changes/changed-entries.ts';
+import { typedTopicName } from '../assertions/metadata/records/seeded-changes.ts';
 
 /** The actual state of a healthy pair of brokers in controller mode. */
 export interface BrokerPairState {

@@ -65,7 +65,7 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
  * The types of reading that describe a broker group rather than its messages. Each such reading covers the whole run so
  * far, and so repeats earlier violations.
  */
-const ofGroup: ReadonlySet<HistoryReading['type']> = new Set(['timeline', 'tables', 'probe', 'check', 'replicas']);
+const ofGroup: ReadonlySet<HistoryReading['type']> = new Set(['timeline', 'probe', 'check', 'replicas']);
 
 /**
  * Removes the findings about the broker group that are already reported: by a failed step, by a known issue that the

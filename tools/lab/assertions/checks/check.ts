@@ -14,6 +14,8 @@ export interface Skipped {
 export interface Check<Row extends object = object> extends CheckRule<Row> {
   /** True if the check relies on ordinary sends and pulls. It then runs after the audit's application has succeeded. */
   readonly followsApplication?: true;
+  /** True if the audit runs the check around failovers and restarts, and not together with the others. */
+  readonly hasOwnOccasions?: true;
   /** Asks the servers, and returns plain data, which the history stores. */
   observe(trial: Trial, master: ClusterServer): Promise<readonly Row[] | Skipped>;
 }
@@ -22,7 +24,11 @@ export interface Check<Row extends object = object> extends CheckRule<Row> {
 export const defineCheck = <Row extends object>(check: Check<Row>): Check<Row> => check;
 
 export async function runCheck(trial: Trial, check: Check): Promise<readonly Violation[]> {
-  const observed = await check.observe(trial, await trial.listedMaster());
+  return recordCheck(trial, check, await check.observe(trial, await trial.listedMaster()));
+}
+
+/** Adds what a check has observed to the history and returns its violations, or reports why it was skipped. */
+export function recordCheck(trial: Trial, check: Check, observed: readonly object[] | Skipped): readonly Violation[] {
   if ('skipped' in observed) {
     trial.leavesOut(`whether ${check.expects}, because ${observed.skipped}`);
     return [];

@@ -3,6 +3,7 @@ export { idLookup } from './id-lookup.ts';
 export { keyLookup } from './key-lookup.ts';
 export { longPoll } from './long-poll.ts';
 export { routeQueues } from './route-queues.ts';
+export { sameAnswers } from './same-answers.ts';
 export { slaveEnds } from './slave-ends.ts';
 export { slowReader } from './slow-reader.ts';
 export { timeLookup } from './time-lookup.ts';

@@ -26,6 +26,13 @@ export async function whyCopyIsRefused(group: Trial): Promise<string | null> {
   return null;
 }
 
+/** Returns true, and says so in the report, if access control keeps the slaves from copying their master's tables. */
+export async function leavesOutCopiedTables(group: Trial): Promise<boolean> {
+  if ((await whyCopyIsRefused(group)) === null) return false;
+  group.leavesOut('copied topics, groups and offsets, because access control keeps the slaves from copying them');
+  return true;
+}
+
 /** Adds the cause to a failure about missing tables, if access control blocks copying. */
 export async function explainRefusedCopy(trial: Trial, thrown: unknown): Promise<unknown> {
   if (!(thrown instanceof ConditionFailure)) return thrown;

@@ -1,3 +1,4 @@
+import type { GroupOffset } from '../../../../reference-impl/client/offset-calls.ts';
 import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -25,6 +26,29 @@ export class OffsetReset {
    * that.
    */
   async reset(): Promise<void> {
+    await this.#setBack((address, place) => this.#trial.operator.commitOffset(address, { ...place, offset: setTo }));
+  }
+
+  /** Like `reset`, but through the broker, which must also tell the group's consumer at its next pull. */
+  async resetRunningConsumer(): Promise<void> {
+    const request = { group: consumerGroup, timestamp: -1, isForce: true, queueId, offset: setTo };
+    await this.#setBack((address, { topic }) => this.#trial.operator.resetOffset(address, { ...request, topic }));
+  }
+
+  /** Pulls as a consumer does that still has its offset from before the reset. */
+  async assertNextPullSetBack(): Promise<void> {
+    const { operator, traffic } = this.#trial;
+    const { name, address } = await this.#trial.listedMaster();
+    const place = { consumerGroup, topic: traffic.topic, queueId, queueOffset: readTo };
+    const { nextBeginOffset } = await operator.pull(address, { ...place, maxMsgNums: 1, suspendTimeoutMillis: 0 });
+    if (nextBeginOffset === setTo) return;
+    throw new ConditionFailure(
+      `${name} lets the consumer go on at offset ${nextBeginOffset}, but an operator had reset it to ${setTo}.`,
+      { id: 'pending-reset-kept', fields: { next: String(nextBeginOffset) } },
+    );
+  }
+
+  async #setBack(rewind: (address: string, place: Omit<GroupOffset, 'offset'>) => Promise<unknown>): Promise<void> {
     const { operator, traffic } = this.#trial;
     const master = plannedAddress(await this.#trial.master());
     const poll = () => operator.maxOffset(master, traffic.topic, queueId);
@@ -47,7 +71,7 @@ export class OffsetReset {
       );
     await commit(queueId, readTo);
     await isCopied(queueId);
-    await commit(queueId, setTo);
+    await rewind(master, { topic: traffic.topic, consumerGroup, queueId });
     // Commit a marker offset in another queue. A slave that has the marker must have copied the offsets after the
     // reset.
     await commit(otherQueueId, readTo);

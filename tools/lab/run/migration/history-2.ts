@@ -15,6 +15,7 @@ import { withoutRepeatedReads } from '../../judge/invariants/messages.ts';
 import type { HistoryReading } from '../../judge/judge.ts';
 import { withoutOffsets } from '../../judge/history/rows.ts';
 import type { ProbeReading } from '../../judge/probes.ts';
+import { convertTablesReading, type TablesReading } from './history-tables.ts';
 
 /** The fields that have the same names in the old formats and the current one. */
 type Common = Omit<MessagesReading, 'type' | 'sends' | 'stored'>;
@@ -75,7 +76,8 @@ const sendKinds: Readonly<Record<OldKind, SendKind>> = {
 };
 
 export function convertToCurrentReading(saved: unknown): HistoryReading {
-  const reading = saved as HistoryReading | Stored | Workload | Pending | Presence | Ledger;
+  const reading = saved as HistoryReading | Stored | Workload | Pending | Presence | Ledger | TablesReading;
+  if (reading.type === 'tables') return convertTablesReading(reading);
   if (reading.type === 'probe') return fromProbe(reading);
   if (reading.type === 'stored') return fromStored(reading);
   if (reading.type === 'workload') return fromWorkload(reading);

@@ -1,11 +1,12 @@
 // The topics of the stock clients. Nothing can be sent while a group has no master, so the consumers get their messages
 // in advance: a backlog, and timer messages of which one is due every second.
+import { RefusedError } from '../../../../reference-impl/client/refused.ts';
+import { Inconclusive } from '../../../base/errors.ts';
 import pMap from 'p-map';
 import { until } from '../../../base/waiting/until.ts';
 import { type ClientKind, clientKinds } from '../../judge/invariants/client-kinds.ts';
 import { plannedAddress } from '../../cluster/plan-servers.ts';
 import { ensureTopicOnBroker } from '../../traffic/provide-topic.ts';
-import { setPopMode } from '../../assertions/metadata/request-mode.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /** The prefix of each client's producer or consumer group. The client's kind follows it. */
@@ -77,6 +78,12 @@ async function fill(
 }
 
 async function usePop(trial: Trial): Promise<void> {
+  const subscription = { topic: probeTopicName('pop'), consumerGroup: `${probeGroupPrefix}pop` };
   for (const server of [await trial.master(), ...(await trial.slaves())])
-    await setPopMode(trial, server, { topic: probeTopicName('pop'), consumerGroup: `${probeGroupPrefix}pop` });
+    await trial.operator
+      .setRequestMode(trial.cluster.addressOf(server), { ...subscription, mode: 'POP', popShareQueueNum: 0 })
+      .catch((thrown: unknown) => {
+        if (!(thrown instanceof RefusedError)) throw thrown;
+        throw new Inconclusive(`${server.name} refuses POP consumers: ${thrown.message}`);
+      });
 }

@@ -3,7 +3,7 @@ import { isSafetyViolationOrLoss, isWrongValue } from '../../judge/checks.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import type { Targets } from '../../targets/targets.ts';
 import type { Target } from '../../targets/target.ts';
-import type { RecordObservation } from '../../trial/trial.ts';
+import type { RecordObservation, Trial } from '../../trial/trial.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { ClusterOptions } from '../../cluster/cluster-setup.ts';
@@ -112,6 +112,11 @@ export class PlanSteps implements AsyncDisposable {
   #observeDowntimes(): void {
     for (const { group, ms } of this.result.downtimes)
       this.#options.observe('downtime', Math.round(ms), `${group} accepted no writes for up to ${Math.round(ms)} ms`);
+  }
+
+  /** The groups that ran before the plan's first step. */
+  get originalGroups(): Trial[] {
+    return this.site.groups(false).map((group) => this.#run.trialOf(group));
   }
 
   get result(): PlanResult {

@@ -8,7 +8,7 @@ import { SurvivingData } from './surviving-data.ts';
 const master = { name: 'master', group: 'a' } as SiteMember;
 const slave = { name: 'slave', group: 'a' } as SiteMember;
 const controller = { name: 'controller', group: null } as SiteMember;
-const allTables = ['topics', 'consumer groups', 'consumer offsets'];
+const allTables = ['topics', 'consumer groups', 'consumer offsets', 'request modes'];
 const clear = (...except: string[]): PlanAction => ({ verb: 'clear', of: { except } });
 const copy = (from: 'master' | 'kept', only?: string[]): PlanAction => ({ verb: 'copy', of: { from, only } });
 

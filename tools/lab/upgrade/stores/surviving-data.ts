@@ -1,4 +1,4 @@
-import type { MetadataEntryName } from '../../audit/changes/changed-entries.ts';
+import type { SeededRecordName } from '../../assertions/metadata/records/seeded-changes.ts';
 import { type Effects, replacesLog } from '../effects.ts';
 import type { InitialMasters } from '../script/script-step.ts';
 import type { SiteMember } from '../site.ts';
@@ -10,6 +10,7 @@ const files = {
   topics: 'config/topics.json',
   'consumer groups': 'config/subscriptionGroup.json',
   'consumer offsets': 'config/consumerOffset.json',
+  'request modes': 'config/messageRequestMode.json',
 } as const;
 
 type StorePart = keyof typeof files;
@@ -17,13 +18,14 @@ type StorePart = keyof typeof files;
 const parts = Object.keys(files) as StorePart[];
 const tables = parts.filter((part) => part !== 'messages');
 
-const tableOfEntry: Readonly<Record<MetadataEntryName, StorePart>> = {
+const tableOfEntry: Readonly<Record<SeededRecordName, StorePart>> = {
   topic: 'topics',
   typedTopic: 'topics',
   deletedTopic: 'topics',
   group: 'consumer groups',
   deleted: 'consumer groups',
   offset: 'consumer offsets',
+  requestMode: 'request modes',
 };
 
 /**
@@ -59,7 +61,7 @@ export class SurvivingData {
     return !this.#discarded.get(broker)?.has(part);
   }
 
-  hasEntry(broker: string, entry: MetadataEntryName): boolean {
+  hasEntry(broker: string, entry: SeededRecordName): boolean {
     return this.has(broker, tableOfEntry[entry]);
   }
 

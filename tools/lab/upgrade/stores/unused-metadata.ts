@@ -1,29 +1,19 @@
-// A topic and a consumer group that no client uses, so that no broker can create them again by itself.
-import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
-import { awaitGroupMaster, type Site } from '../site.ts';
+// The audit's topic and consumer group. No client uses them, and a broker that created them again by itself would give
+// them other settings.
+import { OperatorChanges } from '../../assertions/metadata/records/operator-changes.ts';
+import { RememberedRecords } from '../../assertions/metadata/records/remembered-records.ts';
+import { seededRecords } from '../../assertions/metadata/records/seeded-changes.ts';
+import type { Trial } from '../../trial/trial.ts';
 
-const topic = { topicName: 'SwitchlabUnused', readQueueNums: 3, writeQueueNums: 3, perm: 6 };
-const consumerGroup = { ...subscriptionGroupDefaults, groupName: 'SwitchlabUnusedGroup', retryMaxTimes: 5 };
-
-export async function createUnusedMetadata(site: Site, deadline: Deadline): Promise<void> {
-  for (const group of site.groups(false)) {
-    const { address } = await awaitGroupMaster(site, group, deadline);
-    await site.cluster.operator.createTopic(address, topic);
-    await site.cluster.operator.createSubscriptionGroup(address, consumerGroup);
-  }
-  await awaitUnusedMetadata(site, deadline);
+export async function rememberUnusedMetadata(trial: Trial): Promise<void> {
+  await trial.with(OperatorChanges).restore();
+  await trial.with(RememberedRecords).remember(seededRecords.topic, ['order', 'true']);
+  await trial.with(RememberedRecords).remember(seededRecords.group, ['consumeEnable', 'false']);
+  await awaitUnusedMetadata(trial);
 }
 
-export async function awaitUnusedMetadata({ brokers, cluster: { operator } }: Site, deadline: Deadline): Promise<void> {
-  for (const { name, address } of brokers)
-    await until(
-      `${name} has the topic ${topic.topicName} and the consumer group ${consumerGroup.groupName}, with their settings`,
-      async () => ({
-        queues: (await operator.topicConfigs(address))[topic.topicName]?.writeQueueNums,
-        retries: (await operator.subscriptionGroups(address))[consumerGroup.groupName]?.retryMaxTimes,
-      }),
-      ({ queues, retries }) => queues === topic.writeQueueNums && retries === consumerGroup.retryMaxTimes,
-      deadline,
-    );
+export async function awaitUnusedMetadata(trial: Trial): Promise<void> {
+  for (const server of trial.replicas)
+    for (const record of [seededRecords.topic, seededRecords.group])
+      await trial.with(RememberedRecords).awaitOn(server, record, { deadlineMs: trial.deadlines.online });
 }

@@ -115,6 +115,7 @@ function cellOf(layout: string, state: string, event: string, isQuickStart: bool
       workload: { without: ['typed-topics'], isAlone: true },
       pending: retryingConsumerPhrase,
       outlastsDamage: true,
+      comparesRecords: true,
       actions: [lead, ...actions, ...events[event]!(hasOutsider)].map((action) => Object.assign({ at: null }, action)),
     };
   };

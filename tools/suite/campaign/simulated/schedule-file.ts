@@ -101,6 +101,7 @@ const file = z.strictObject({
   hasLearner: z.literal(true).optional(),
   outlastsDamage: z.literal(true).optional(),
   hasWholeAudit: z.literal(true).optional(),
+  comparesRecords: z.literal(true).optional(),
   socketBufferBytes: z
     .int()
     .min(1_024)

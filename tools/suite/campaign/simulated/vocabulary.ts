@@ -11,6 +11,8 @@ export interface SimulatedSchedule extends Schedule {
   readonly outlastsDamage?: true;
   /** If true, the final audit also checks an operator's changes and runs its test application. The grid omits that. */
   readonly hasWholeAudit?: true;
+  /** Makes an operator's changes first, and at the end compares each slave's answers with the master's. */
+  readonly comparesRecords?: true;
   /** How many bytes a connection between two brokers buffers before its writer must wait. Default: 4 MiB. */
   readonly socketBufferBytes?: number;
   /** How long the group may take to recover, or to deliver a message that is due. Default: 3 minutes. */

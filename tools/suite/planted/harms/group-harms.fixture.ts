@@ -1,5 +1,6 @@
 // Changes recorded readings into those of a group that harms its replicas, elections, offsets or progress.
 /* oxlint-disable no-map-spread -- the recordings are shared, and must stay unchanged */
+import type { RecordComparison } from '../../../lab/judge/tables.ts';
 import type { Harm } from './message-harms.fixture.ts';
 import { Judge, type HistoryReading } from '../../../lab/judge/judge.ts';
 import type { ControllerRecordEvent, TimedEvent } from '../../../lab/judge/history/events.ts';
@@ -46,11 +47,10 @@ export const outsiderElected = ofFailover((events, { election, former }) => {
 
 /** Brokers forget the offset that an operator has set, and a new master those of the consumers. */
 export const offsetVanishes = ofEach((reading) => {
-  if (reading.type === 'tables' && reading.values.some(({ entry }) => entry === 'offset'))
-    return {
-      ...reading,
-      values: reading.values.map((value) => (value.entry === 'offset' ? { ...value, value: 'nothing' } : value)),
-    };
+  const records = reading.type === 'check' && reading.check === 'same-answers' ? reading.observed : [];
+  const isOffset = (row: object) => (row as RecordComparison).entry === 'offset';
+  if (records.some(isOffset))
+    return { ...reading, observed: records.map((row) => (isOffset(row) ? { ...row, seen: {} } : row)) };
   if (reading.type !== 'timeline' || !new Judge().next(reading).checked.includes('group-progress')) return null;
   return {
     ...reading,

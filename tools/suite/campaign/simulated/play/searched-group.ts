@@ -61,6 +61,7 @@ export class SimulatedGroupTrial implements AsyncDisposable {
   readonly #violations: Violation[] = [];
   readonly #tails = new LogTails();
   #holdsRandomly = false;
+  #comparesRecords = false;
   #missingCopies: readonly MissingCopies[] = [];
 
   private constructor(host: SimulatedHost, trial: Trial) {
@@ -135,7 +136,7 @@ export class SimulatedGroupTrial implements AsyncDisposable {
   }
 
   async startWorkload(schedule: SimulatedSchedule): Promise<void> {
-    const { workload, pending, actions, hasWholeAudit, socketBufferBytes: bytes } = schedule;
+    const { workload, pending, actions, hasWholeAudit, comparesRecords, socketBufferBytes: bytes } = schedule;
     const { trial, host } = this;
     await awaitGroupOnline(trial);
     // An empty slave with a fixed role copies only from the last file, so it must connect before the first is full.
@@ -152,6 +153,8 @@ export class SimulatedGroupTrial implements AsyncDisposable {
     };
     await trial.with(WorkloadCheck).start(workload?.without ?? [], (options) => new JavaWorkload(options, java));
     if (hasWholeAudit) await trial.with(Audit).begin();
+    this.#comparesRecords = comparesRecords === true;
+    if (comparesRecords) await trial.with(Audit).checks.changes.begin();
     // A cluster in production has long had its identity and configuration on disk.
     if (actions.some((action) => action.kind === 'fault' && action.fault === 'power-loss'))
       this.tellAll(() => ({ do: 'track-disk' }));
@@ -204,11 +207,21 @@ export class SimulatedGroupTrial implements AsyncDisposable {
     return await this.#violationsOf(async () => {
       await this.trial.with(WorkloadCheck).assertAllKept();
       await this.trial.with(Audit).check(null);
+      if (this.#comparesRecords) await this.#compareRecords();
     });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.trial[Symbol.asyncDispose]();
+  }
+
+  /** The history reports each violation to `#violations`, including those that a known issue explains. */
+  async #compareRecords(): Promise<void> {
+    const { checks } = this.trial.with(Audit);
+    await checks.lostChanges();
+    // A master that was elected before it had copied the records lacks them, and so would its slaves.
+    await checks.changes.restore();
+    await checks.uncopiedChanges();
   }
 
   /**
