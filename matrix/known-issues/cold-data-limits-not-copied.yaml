@@ -19,5 +19,5 @@ shows:
   - scenarios: [cold-data-limit-survives-failover]
     steps: [every running replica has that cold-data limit]
     failure:
-      - { kind: timeout, id: [cold-data-limit-kept], fields: { GID_cold_data: none } }
+      - { kind: timeout, id: [cold-data-limit-kept], fields: { missing: GID_cold_data } }
 note: The scenario cold-data-limit-on-every-replica runs the workaround.

@@ -13,8 +13,7 @@ avoid:
   text: >-
     On release 5, run three replicas with lockInStrictMode=true and totalReplicas=3. A lock then needs a majority of them, so a pair
     would grant none after a failover.
-  settings: { lockInStrictMode: true, totalReplicas: 3 }
-  proof: strict-queue-lock-survives-failover
+  fromSource: true
 ownServer: >-
   In controller mode, a master passes each lock on to its slaves (reference-impl/broker/clients/strict-locks.ts).
 cause: >-
@@ -28,3 +27,4 @@ shows:
     steps: [only that consumer can lock that queue]
     failure:
       - { kind: assertion, id: [queue-lock-kept], fields: { grantedTo: rival } }
+note: The scenario strict-queue-lock-survives-failover runs the workaround.

@@ -22,5 +22,5 @@ shows:
   - scenarios: [static-topic-survives-failover]
     steps: [every running replica has that static topic]
     failure:
-      - { kind: timeout, id: [static-topic-kept], fields: { totalQueues: none } }
+      - { kind: timeout, id: [static-topic-kept], fields: { missing: '(?!.*perm).*totalQueues' } }
 note: The scenario static-topic-on-every-replica runs the workaround.

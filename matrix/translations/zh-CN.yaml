@@ -2707,28 +2707,18 @@
   "在该组的每个 Broker 上调用 updateAndGetGroupReadForbidden，或使用访问控制。"
 "After a failover, a static topic has lost its mapping, so its logical queues show other messages and their offsets start again.":
   "故障切换后，静态 Topic 丢失其映射，逻辑队列中出现的是其他消息，位点也重新开始。"
-"Send the mapping of a static topic to every broker of the group, including the slaves.":
-  "把静态 Topic 的映射发送给该组的每个 Broker，包括 Slave。"
 "If a new topic with batch queues gets a message before a slave has copied the topic, that replica cannot start again.":
   "如果使用批量队列的新 Topic 在 Slave 复制该 Topic 之前就收到消息，该副本将无法再次启动。"
 "After you create a topic with batch queues, wait until every slave has the topic before you send to it.":
   "创建使用批量队列的 Topic 后，等到每个 Slave 都有该 Topic 再向它发送消息。"
 "A setting that an operator has changed with updateControllerConfig has its old value again after the controller restarts.":
   "运维人员用 updateControllerConfig 修改的配置项在 Controller 重启后恢复为原值。"
-"Write each change into the configuration file of every controller too.":
-  "同时把每项修改写入每个 Controller 的配置文件。"
 "If a failover comes between an offset reset and the next pull of a running consumer, the consumer ignores the reset.":
   "如果故障切换发生在重置位点之后、运行中的消费者下一次拉取之前，该消费者会忽略这次重置。"
-"Stop the consumers before you reset their offsets. When they start, they ask for the offsets, which the slaves copy.":
-  "重置位点之前先停止消费者。消费者启动时会查询位点，而 Slave 会复制这些位点。"
 "After a failover, a second orderly consumer can lock a queue that the first is still consuming.":
   "故障切换后，第二个顺序消费者可以锁定第一个消费者仍在消费的队列。"
-"On release 5, run three replicas with lockInStrictMode=true and totalReplicas=3. A lock then needs a majority of them, so a pair would grant none after a failover.":
-  "在 5.x 版本上运行三个副本，并设置 lockInStrictMode=true 和 totalReplicas=3。此时加锁需要多数副本同意，所以两个副本的组在故障切换后无法加锁。"
 "After a failover, the cold-data limit that an operator had set for a consumer group no longer applies.":
   "故障切换后，运维人员为消费者组设置的冷数据限额不再生效。"
-"Run updateColdDataFlowCtrGroupConfig with -b for every broker of the group, and again after a broker restarts.":
-  "用 -b 对该组的每个 Broker 运行 updateColdDataFlowCtrGroupConfig，并在 Broker 重启后再次运行。"
 "Forbid the other topics again afterwards.":
   "之后请重新禁止其他 Topic。"
 "Write rules that do not overlap. Before an upgrade, review users whose overlapping rules have different decisions, because their permissions will change.":

@@ -24,7 +24,7 @@ export class RememberedRecords {
     this.#answers.set(record, await until(condition, poll, isShown, this.#trial.within('switch')));
   }
 
-  /** Waits until a replica gives the remembered answers. The failure's fields are the values that differ. */
+  /** Waits until a replica gives the remembered answers. The failure's fields are the values that differ, and the names of the missing ones. */
   async awaitOn(server: PlannedServer, record: StoredRecord, deadline: Deadline & { id?: string }): Promise<void> {
     const expected = { allowed: [this.#answers.get(record)!], spansReleases: spansReleases(this.#trial) };
     await until(
@@ -43,8 +43,10 @@ export class RememberedRecords {
 }
 
 function describe(found: readonly Difference[]) {
+  const values = Object.fromEntries(found.map(({ path, seen = 'none' }) => [fieldOf(path), seen]));
+  const missing = found.filter(({ seen }) => seen === undefined).map(({ path }) => fieldOf(path));
   return {
     seen: `it had ${differencesText(found, 'seen')} instead of ${differencesText(found, 'expected')}`,
-    fields: Object.fromEntries(found.map(({ path, seen = 'none' }) => [fieldOf(path), seen])),
+    fields: { ...values, missing: [...new Set(missing)].sort().join() },
   };
 }
