@@ -7,4 +7,4 @@ changes:
       this.#barred.replace(name, []);
 noticedBy:
   - read-permission-survives-restart
-says: the group may read
+says: readable=true

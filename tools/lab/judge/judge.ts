@@ -11,7 +11,6 @@ import { type CheckName, isLoss } from './checks.ts';
 import { type MessagesReading, isAnomalyTolerated } from './history/messages-reading.ts';
 import { judgeMessages } from './messages/messages.ts';
 import { type ProbeReading, judgeProbe } from './probes.ts';
-import { type TablesReading, judgeMetadataTables } from './tables.ts';
 import { judgeTimeline } from './timeline.ts';
 import type { TimelineReading } from './history/timeline-reading.ts';
 import { type CheckReading, judgeCheck } from './observed-check.ts';
@@ -24,7 +23,6 @@ export type HistoryReading =
   | ReplicasReading
   | RecoveryReading
   | TimelineReading
-  | TablesReading
   | ProbeReading
   | CheckReading
   | RequiredChecks
@@ -103,7 +101,6 @@ export class Judge {
     if (reading.type === 'required' || reading.type === 'topic-deleted')
       return { fates: new Map(), violations: [], checked: [] };
     if (reading.type === 'timeline') return judgeTimeline(reading);
-    if (reading.type === 'tables') return judgeMetadataTables(reading);
     if (reading.type === 'probe') return judgeProbe(reading);
     if (reading.type === 'check') return judgeCheck(reading, this.#rules);
     if (reading.type === 'recovery') return judgeRecovery(reading);
