@@ -50,6 +50,18 @@ Feature: Changes to running brokers
       Then sends are acknowledged
       And no acknowledged message is lost
 
+    @id:writes-forbidden-with-split-registration
+    Scenario: producers find no queue on a read-only broker that registers its topics in several requests
+      Given brokers with the settings
+        | enableSplitRegistration | true |
+        | splitRegistrationSize   | 2    |
+      And a group under one controller, with traffic
+      When an operator sets brokerPermission=4 on every broker
+      Then every NameServer lists no writable queue
+      When an operator sets brokerPermission=6 on every broker
+      Then sends are acknowledged
+      And no acknowledged message is lost
+
     @id:group-out-of-service @quick
     Scenario: a group whose write permission was wiped stays unwritable when its brokers register again
       Given brokers with the settings

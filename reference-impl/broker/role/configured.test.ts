@@ -203,3 +203,10 @@ test("EXCHANGE_BROKER_HA_INFO returns a master's HA address, and sets it on a sl
   answer(follower, slave, RequestCode.EXCHANGE_BROKER_HA_INFO, extFields);
   assert.equal(slave.masterAddress, '127.0.0.1:1');
 });
+
+test('a slave keeps its master while the NameServer lists none', async (t) => {
+  const slave = await roleOf(t, await dependencies(t, 'new', { brokerRole: 'SLAVE', brokerId: 1 }));
+  slave.masterFromNamesrv('127.0.0.1:10911', null);
+  slave.masterFromNamesrv(null, null);
+  assert.equal(slave.masterAddress, '127.0.0.1:10911');
+});

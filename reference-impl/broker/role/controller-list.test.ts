@@ -14,6 +14,7 @@ function bench() {
   const world = {
     nowMs: 0,
     lookups: 0,
+    code: ResponseCode.SUCCESS as number,
     /** The result of a DNS lookup. Null makes it hang. */
     records: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as readonly string[] | Error | null,
   };
@@ -24,7 +25,7 @@ function bench() {
       asked.push(address);
       const controllerLeaderAddress = address.startsWith('10.0.0.3') ? '10.0.0.3:9878' : undefined;
       const extFields = controllerLeaderAddress === undefined ? {} : { controllerLeaderAddress };
-      return Promise.resolve({ code: ResponseCode.SUCCESS, extFields } as unknown as RemotingCommand);
+      return Promise.resolve({ code: world.code, extFields } as unknown as RemotingCommand);
     },
     invokeOneway(address: string) {
       told.push(address);
@@ -79,4 +80,12 @@ test('heartbeats continue while DNS hangs, and only one lookup is pending at a t
   for (let i = 0; i < 3; i++) await list.broadcast(request, 1000);
   assert.deepEqual(told.toSorted(), [...all, ...all, ...all].toSorted());
   assert.equal(world.lookups, 2);
+});
+
+test('a leader that has stepped down is forgotten, so that the next request looks for its successor', async () => {
+  const { world, list } = bench();
+  await list.findLeader();
+  world.code = ResponseCode.CONTROLLER_NOT_LEADER;
+  assert.equal(await list.ask(request), null);
+  assert.equal(list.leader, null);
 });

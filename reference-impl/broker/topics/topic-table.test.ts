@@ -32,3 +32,12 @@ for (const release of ['old', 'new'] as const) {
     assert.match(readFileSync(join(folder, 'config', 'topics.json'), 'utf8'), /"readQueueNums":8/);
   });
 }
+
+test('a new version gets the present time on a master, and keeps its time on a slave', (t) => {
+  const topics = new TopicTable(new ConfigFolder(temporaryFolder(t), silentLog), 'new');
+  topics.version.timestamp = 1;
+  topics.bumpVersion(2, true);
+  assert.equal(topics.version.timestamp, 1);
+  topics.bumpVersion(3, false);
+  assert.notEqual(topics.version.timestamp, 1);
+});

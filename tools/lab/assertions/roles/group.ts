@@ -6,11 +6,13 @@ import { labClientOptions } from '../../cluster/client-options.ts';
 import type { GroupState } from '../../cluster/group-state.ts';
 import { plannedAddress, dledgerAddressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
+import type { FailureFields } from '../../../base/failure.ts';
 import { listText } from '../../../base/text/list.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { writePermissionBit } from '../../../model/cluster/snapshot.ts';
 import { describeNamesrvViews, replaceAddressesWithNames } from '../../trial/descriptions.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
+import { withObservedFields } from '../group/observed-fields.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
 import { replicationLagMs } from '../../judge/allowance.ts';
@@ -103,7 +105,18 @@ export async function assertStayListed(trial: Trial, servers: readonly PlannedSe
 const noWritableQueue = (trial: Trial) => new TrialCondition(trial, 'writes forbidden', [], { groups: undefined });
 
 export async function awaitNoWritableQueue(trial: Trial): Promise<void> {
-  await noWritableQueue(trial).until('routes have no queue for producers', trial.within('switch'));
+  const deadline = { ...trial.within('switch'), id: 'no-writable-queue' };
+  const closed = noWritableQueue(trial).until('routes have no queue for producers', deadline);
+  await withObservedFields(closed, () => observeClosedTopics(trial));
+}
+
+/** Tells a permission that has reached no route from one that has reached only some of the master's topics. */
+async function observeClosedTopics(trial: Trial): Promise<FailureFields> {
+  const configs = await trial.operator.topicConfigs(trial.cluster.addressOf(await trial.master()));
+  const writable = Object.keys(configs).filter((name) => (configs[name]!.perm & writePermissionBit) !== 0);
+  const routes = await Promise.all(writable.map((name) => trial.cluster.observer.routesOf(name)));
+  const isClosed = ({ queueDatas }: TopicRouteData) => queueDatas.every(({ perm }) => (perm & writePermissionBit) === 0);
+  return { closedTopics: routes.flat().some(isClosed) ? 'some' : 'none' };
 }
 
 export async function awaitWritableRoutes(trial: Trial): Promise<void> {

@@ -11,10 +11,12 @@ const mutatedFolders = [
   'controller',
   'broker/role',
   'broker/slave',
+  'broker/tables',
   'broker/topics',
   'broker/groups',
   'broker/offsets',
   'broker/registration',
+  'store/changes',
 ];
 /** Changed texts mostly reword a log line or a remark. Without its `?.`, a chain cannot be put behind a switch. */
 const excludedMutations = ['StringLiteral', 'Regex', 'OptionalChaining'];
