@@ -8,6 +8,7 @@ consumer-from-slave-is-corrected: 2
 controller-applies-entries-twice: 2
 controller-forgets-changed-settings: 5
 crashed-replica-ignores-longer-log: 2
+deleted-topic-stays-on-slaves: 5
 dledger-crash-hides-messages: 2
 dledger-leader-resumes-with-shorter-log: 2
 dledger-queues-differ-after-crash: 2
@@ -39,6 +40,7 @@ shorter-log-leads: 2
 slave-follows-foreign-master: 3
 slave-keeps-truncated-epochs: 4
 split-handshake-loses-slave-id: 2
+split-registration-skips-topics: 5
 static-topic-mappings-not-copied: 5
 timer-checkpoint-ahead-of-timer-log: 2
 timer-slot-outlives-its-entries: 2

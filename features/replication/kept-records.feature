@@ -89,8 +89,9 @@ Feature: State that a failover or restart must keep
     @id:strict-queue-lock-survives-failover
     Scenario: with lockInStrictMode, a queue that an orderly consumer has locked keeps its owner in a failover
       Given brokers with the settings
-        | lockInStrictMode | true |
-        | totalReplicas    | 3    |
+        | lockInStrictMode        | true |
+        | enableSlaveActingMaster | true |
+        | totalReplicas           | 3    |
       And 3 replicas under an embedded controller, with traffic
       When an orderly consumer locks a queue
       And the master is killed

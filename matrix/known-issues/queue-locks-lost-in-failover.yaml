@@ -11,8 +11,8 @@ source:
   - org.apache.rocketmq.broker.client.rebalance.RebalanceLockManager (keeps the locks in memory; DLedger groups fail over since 4.5.0)
 avoid:
   text: >-
-    On release 5, run three replicas with lockInStrictMode=true and totalReplicas=3. A lock then needs a majority of them, so a pair
-    would grant none after a failover.
+    On release 5, run three replicas with lockInStrictMode=true, totalReplicas=3 and enableSlaveActingMaster=true. A lock then needs a
+    majority of them. Without the last setting, a broker does not know its replicas, and grants no lock.
   fromSource: true
 ownServer: >-
   In controller mode, a master passes each lock on to its slaves (reference-impl/broker/clients/strict-locks.ts).

@@ -1,7 +1,9 @@
 // An operator's changes to the topic and the consumer group that the traffic uses.
+import { isDeepStrictEqual } from 'node:util';
 import { until } from '../../base/waiting/until.ts';
 import { LedgerCheck } from '../assertions/messages/ledger-check.ts';
 import { lossAllowedBySettings } from '../assertions/messages/message-evidence.ts';
+import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { keysOf } from '../judge/history/ledger.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import { readerConsumerGroup } from '../traffic/traffic.ts';
@@ -17,17 +19,26 @@ export async function recreateTopic(trial: Trial, onSlaves = false): Promise<voi
   // After the deletion, nobody could tell whether an earlier fault has lost messages.
   const { violations, overload } = await trial.with(LedgerCheck).checkServed(lossAllowedBySettings);
   assertNoViolations(violations, trial.options.evidenceFolder, overload);
+  const slaves = onSlaves ? (await trial.slaves()).filter((server) => !faults.open.includes(server)) : [];
+  for (const slave of slaves) await awaitSameQueueEnds(trial, slave);
   await onMaster(trial, 'the topic is deleted', (address) => operator.deleteTopic(address, topic));
   trial.history.record({ type: 'topic-deleted', topic, keys: keysOf(traffic.ledger.attempts) });
-  const slaves = onSlaves ? await trial.slaves() : [];
-  for (const slave of slaves.filter((server) => !faults.open.includes(server)))
-    await operator.deleteTopic(cluster.addressOf(slave), topic);
+  for (const slave of slaves) await operator.deleteTopic(cluster.addressOf(slave), topic);
   for (const namesrv of cluster.running('namesrv').filter((server) => !faults.open.includes(server)))
     await operator.deleteTopicInNamesrv(namesrv.address, topic, null);
   await onMaster(trial, 'the topic is created again', (address) => trial.createTopic(address));
   await trial.renewTraffic();
   // The time without clients is no stall.
   trial.permittedSinceMs = Math.max(trial.permittedSinceMs, Date.now());
+}
+
+/** A slave that dispatched a message after the deletion would rebuild its queue. */
+async function awaitSameQueueEnds(trial: Trial, slave: PlannedServer): Promise<void> {
+  const queueIds = Array.from({ length: trial.topicConfig.readQueueNums }, (_, queueId) => queueId);
+  const endsOn = (server: PlannedServer): Promise<number[]> =>
+    Promise.all(queueIds.map((queueId) => trial.operator.maxOffset(trial.cluster.addressOf(server), topic, queueId)));
+  const areSame = async () => isDeepStrictEqual(await endsOn(slave), await endsOn(await trial.master()));
+  await until(`the queues of ${slave.name} end where its master's do`, areSame, Boolean, trial.within('online'));
 }
 
 /** Sets the number of write queues. The read queues never become fewer, because they may still hold messages. */

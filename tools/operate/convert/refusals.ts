@@ -6,6 +6,9 @@ import { folderLockHolder } from '../../../reference-impl/base/folder-lock.ts';
 import { SetupError } from '../../base/errors.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
+const onEveryReplica =
+  'A deletion must reach every replica: see docs/reference/known-issues.md#deleted-topic-stays-on-slaves';
+
 /** Throws `SetupError` if a store is in use, or holds data that a conversion would lose. */
 export async function assertStoreConvertible(root: string): Promise<void> {
   const holder = await folderLockHolder(root);
@@ -13,13 +16,13 @@ export async function assertStoreConvertible(root: string): Promise<void> {
   const [batch] = subfolders(path.join(root, 'batchconsumequeue'));
   if (batch !== undefined) {
     throw new SetupError(
-      `${root}: the topic ${batch} has queues of type BatchCQ, which cannot be converted. Consume its messages, and then delete the topic.`,
+      `${root}: the topic ${batch} has queues of type BatchCQ, which cannot be converted. Consume its messages, and then delete the topic. ${onEveryReplica}`,
     );
   }
   const [compacted] = subfolders(path.join(root, 'compaction', 'compactionLog'));
   if (compacted !== undefined) {
     throw new SetupError(
-      `${root}: the topic ${compacted} is compacted (cleanup.policy=COMPACTION). Its compaction log has separate offsets, which cannot be converted. Delete the topic, or copy its messages to another topic.`,
+      `${root}: the topic ${compacted} is compacted (cleanup.policy=COMPACTION). Its compaction log has separate offsets, which cannot be converted. Delete the topic, or copy its messages to another topic. ${onEveryReplica}`,
     );
   }
   const light = subfolders(path.join(root, 'consumequeue')).find((topic) => topic.startsWith('%LMQ%'));
