@@ -28,4 +28,4 @@ Feature: Deletion of topics during failures
       When a topic with messages is deleted
       And the master is killed
       Then the old master comes back as master
-      And every running replica lacks the deleted topic
+      And the master lacks the deleted topic

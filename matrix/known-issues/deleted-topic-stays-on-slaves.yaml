@@ -12,7 +12,7 @@ source:
 avoid:
   text: >-
     Stop the topic's producers, and wait until its queues end at the same offsets on every replica. Then send the deletion to each slave
-    too, which mqadmin deleteTopic does not do.
+    too, with deleteTopicInBroker of the admin API, because mqadmin deleteTopic reaches only the masters.
 ownServer: >-
   Records the deletion in the commit log, where every replica obeys it (reference-impl/store/changes/topic-deletions.ts).
 cause: >-

@@ -3881,3 +3881,9 @@
   "请重新启动各副本，并从检查 \"aligned\" 起重复这些步骤。"
 "The commit logs of all replicas of {0} end with the same file.":
   "{0} 所有副本的 CommitLog 以相同的文件结尾。"
+"After a failover, a topic that was deleted and created again serves its deleted messages in place of the new ones.":
+  "故障切换后，删除后重新创建的 Topic 会返回已删除的消息，而不是新消息。"
+"Stop the topic's producers, and wait until its queues end at the same offsets on every replica. Then send the deletion to each slave too, with deleteTopicInBroker of the admin API, because mqadmin deleteTopic reaches only the masters.":
+  "先停止该 Topic 的生产者，等到它的队列在每个副本上的最大位点都相同。mqadmin deleteTopic 只发给 Master，因此还要用管理 API 的 deleteTopicInBroker 把删除请求发给每个 Slave。"
+"With split registration, a change of brokerPermission reaches only some routes, so producers keep sending to a read-only broker.":
+  "启用分批注册时，brokerPermission 的修改只更新部分路由，生产者会继续向只读的 Broker 发送消息。"

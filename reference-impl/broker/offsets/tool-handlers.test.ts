@@ -8,7 +8,11 @@ test("the slowest group's offset is the smallest one that the queue still has", 
   await using broker = await startTestBroker('new');
   for (let i = 0; i < 3; i++) await broker.send('Orders');
   for (const [consumerGroup, commitOffset] of Object.entries({ Fast: '3', Slow: '1', Expired: '-1' })) {
-    await broker.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, JSON.stringify({ groupName: consumerGroup }));
+    await broker.ask(
+      RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
+      null,
+      JSON.stringify({ groupName: consumerGroup }),
+    );
     const fields = { topic: 'Orders', queueId: '0', consumerGroup, commitOffset };
     assert.equal((await broker.ask(RequestCode.UPDATE_CONSUMER_OFFSET, fields)).code, 0);
   }

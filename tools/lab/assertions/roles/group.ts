@@ -115,7 +115,8 @@ async function observeClosedTopics(trial: Trial): Promise<FailureFields> {
   const configs = await trial.operator.topicConfigs(trial.cluster.addressOf(await trial.master()));
   const writable = Object.keys(configs).filter((name) => (configs[name]!.perm & writePermissionBit) !== 0);
   const routes = await Promise.all(writable.map((name) => trial.cluster.observer.routesOf(name)));
-  const isClosed = ({ queueDatas }: TopicRouteData) => queueDatas.every(({ perm }) => (perm & writePermissionBit) === 0);
+  const isClosed = ({ queueDatas }: TopicRouteData) =>
+    queueDatas.every(({ perm }) => (perm & writePermissionBit) === 0);
   return { closedTopics: routes.flat().some(isClosed) ? 'some' : 'none' };
 }
 

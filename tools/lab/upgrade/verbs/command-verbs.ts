@@ -1,4 +1,5 @@
 import { t } from '../../../base/text/language.ts';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { PlanAction } from '../action.ts';
 import {
   parseAdminCall,
@@ -117,7 +118,10 @@ export const commandVerbs: VerbDefinitions<'wait' | 'check' | 'pause' | 'mqadmin
     run: runMqadmin,
     instruction: (args) => {
       const words = ['mqadmin', ...args, ...(parseAdminCall(args)!.options.has('n') ? [] : ['-n', '{namesrvs}'])];
-      return [isQuerySubcommand(args[0]!) ? { read: words } : { run: words }];
+      if (isQuerySubcommand(args[0]!)) return [{ read: words }];
+      if (parseAdminCall(args)!.command.name !== 'deleteTopic') return [{ run: words }];
+      const { title, avoid } = knownIssues().find(({ id }) => id === 'deleted-topic-stays-on-slaves')!;
+      return [title, avoid!.text, { run: words }];
     },
     rules: [adminTargetStoppedRule],
     after: (step) => {
