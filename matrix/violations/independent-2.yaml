@@ -50,9 +50,9 @@ CTL-DEP-07:
             };
             const namesrv = await startNamesrv({ ...context, config: config.namesrv, isReady: () => isReady });
       - file: reference-impl/bin/mqnamesrv.ts
-        from: "startController({ ...context, config: config.controller, isEmbedded: true });"
+        from: "startController({ ...context, config: config.controller });"
         to: |-
-          startController({ ...context, config: config.controller, isEmbedded: true, onLeader });
+          startController({ ...context, config: config.controller, onLeader });
       - file: reference-impl/namesrv/start.ts
         from: "  readonly clock?: Clock;"
         to: "  readonly clock?: Clock;\n  readonly isReady?: () => boolean;"
