@@ -86,19 +86,6 @@ Feature: State that a failover or restart must keep
       And only that consumer can lock that queue
       And no acknowledged message is lost
 
-    @id:strict-queue-lock-survives-failover
-    Scenario: with lockInStrictMode, a queue that an orderly consumer has locked keeps its owner in a failover
-      Given brokers with the settings
-        | lockInStrictMode        | true |
-        | enableSlaveActingMaster | true |
-        | totalReplicas           | 3    |
-      And 3 replicas under an embedded controller, with traffic
-      When an orderly consumer locks a queue
-      And the master is killed
-      Then another replica becomes master and accepts writes
-      And only that consumer can lock that queue
-      And no acknowledged message is lost
-
   Rule: The cold-data limit of a consumer group survives a failover
 
     @id:cold-data-limit-survives-failover

@@ -9,11 +9,7 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.processor.AdminBrokerProcessor#lockBatchMQ (asks the other replicas only with lockInStrictMode, since 5.0.0)
   - org.apache.rocketmq.broker.client.rebalance.RebalanceLockManager (keeps the locks in memory; DLedger groups fail over since 4.5.0)
-avoid:
-  text: >-
-    On release 5, run three replicas with lockInStrictMode=true, totalReplicas=3 and enableSlaveActingMaster=true. A lock then needs a
-    majority of them. Without the last setting, a broker does not know its replicas, and grants no lock.
-  fromSource: true
+avoid: null
 ownServer: >-
   In controller mode, a master passes each lock on to its slaves (reference-impl/broker/clients/strict-locks.ts).
 cause: >-
@@ -27,4 +23,6 @@ shows:
     steps: [only that consumer can lock that queue]
     failure:
       - { kind: assertion, id: [queue-lock-kept], fields: { grantedTo: rival } }
-note: The scenario strict-queue-lock-survives-failover runs the workaround.
+note: >-
+  lockInStrictMode is no workaround. A broker learns its replicas only with enableSlaveActingMaster, which controller mode excludes, and
+  without them it grants no lock.
