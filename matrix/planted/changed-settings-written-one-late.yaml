@@ -6,10 +6,8 @@ changes:
     to: |-
       const lines = entries(); current = Object.freeze({ ...current, ...values });
   - file: reference-impl/config/live.ts
-    from: |-
-      const text = `${stringify(entries(), { keySep: '=', lineWidth: null })}\n`;
-    to: |-
-      const text = `${stringify(lines, { keySep: '=', lineWidth: null })}\n`;
+    from: stringify(entries(), propertiesStyle)
+    to: stringify(lines, propertiesStyle)
 noticedBy:
   - features/operation/running-brokers.feature
 says: not 96

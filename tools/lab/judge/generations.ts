@@ -29,18 +29,27 @@ export function judgeLatestGeneration(
     deliveries: deliveries?.filter(isCurrent),
   });
   const returned = new Map([...(deliveries ?? []), ...(stored ?? [])].filter(isDeleted).map((row) => [row.key, row]));
-  const check = 'deleted-stays-deleted';
   return {
     ...judged,
-    checked: [...judged.checked, check],
+    checked: [...judged.checked, 'deleted-stays-deleted'],
     violations: [
       ...judged.violations,
-      ...violationsFromRows(check, [...returned.values()], 'messages of a deleted topic have returned', {
-        id: 'messages',
-      }),
-      ...violationsFromRows(check, offsetsOfDeleted(reading, deletions), 'offsets in a deleted topic have returned', {
-        id: 'offsets',
-      }),
+      ...violationsFromRows(
+        'deleted-stays-deleted',
+        [...returned.values()],
+        'messages of a deleted topic have returned',
+        {
+          id: 'messages',
+        },
+      ),
+      ...violationsFromRows(
+        'deleted-stays-deleted',
+        offsetsOfDeleted(reading, deletions),
+        'offsets in a deleted topic have returned',
+        {
+          id: 'offsets',
+        },
+      ),
     ],
   };
 }

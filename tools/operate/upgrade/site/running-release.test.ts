@@ -13,7 +13,7 @@ test('files that enable controller mode and name no release are not taken for 4.
   const plan = path.join(folder.path, 'plan.yaml');
   writeFileSync(plan, 'steps:\n  - { for: each slave, steps: [restart] }\n');
   const { printed } = await dryRun([sample('production')], { plan });
-  assert.doesNotMatch(printed, /4\.9\.7|4\.x|Do not go ahead|Fix first/);
+  assert.doesNotMatch(printed, /(?<!Known issue in )4\.9\.7|4\.x|Do not go ahead|Fix first/);
   assert.match(printed, /Which release do you run now\?.* assume 5\./);
   assert.match(printed, /--from YOUR_RELEASE --to YOUR_RELEASE$/m);
 });

@@ -8,6 +8,9 @@ import { parseTargets } from '../../../lab/targets/targets.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import { createResultAssessor } from './assess-results.ts';
 
+const rejectedEpoch =
+  'EpochEntry{epoch=3, startOffset=0, endOffset=9} is not bigger than lastEntry EpochEntry{epoch=2, startOffset=0, endOffset=9}';
+
 const failed = {
   uri: 'features/example.feature',
   id: 'idle-failovers',
@@ -34,6 +37,7 @@ test('a known issue applies to a release with a planted defect, and explains not
   const evidence = path.join(folder.path, scenarioEvidenceFolder(failed));
   mkdirSync(evidence, { recursive: true });
   writeFileSync(path.join(evidence, 'broker-a-0.conf'), 'enableControllerMode=true');
+  writeFileSync(path.join(evidence, 'broker-a-0.log'), rejectedEpoch);
   const results = [{ ...failed, tags: [] }] as unknown as ScenarioResult[];
   const verdictWith = (fixes: readonly string[]) =>
     createResultAssessor(parseTargets('apache:5.5.1'), { fixes, labDefect: 'early-join' })(results, folder.path)[0]!
@@ -52,6 +56,7 @@ test("a guest's known issues apply only to the scenarios and roles that it takes
   const evidence = path.join(folder.path, scenarioEvidenceFolder(failed));
   mkdirSync(evidence, { recursive: true });
   writeFileSync(path.join(evidence, 'broker-a-0.conf'), 'enableControllerMode=true');
+  writeFileSync(path.join(evidence, 'broker-a-0.log'), rejectedEpoch);
   const assess = createResultAssessor(parseTargets('reference', 'apache:5.3.3'));
   const results = [
     { ...failed, tags: ['@mixed'] },

@@ -37,7 +37,7 @@ test('every statement of the guide has scenarios and two observable violations, 
   }
 });
 
-test('a count gets twelve kinds of violation, each with the value that the server then uses', () => {
+test('a count gets fifteen kinds of violation, each with the value that the server then uses', () => {
   const setting = { statement: 'S', statements: { 'another-default': 'D' }, ignored: '1', anotherDefault: '2' };
   const generated = violationsOfSetting('count', { ...setting, type: 'count', neighbour: 'other', read: 'by sends' });
   assert.deepEqual(
@@ -57,6 +57,9 @@ test('a count gets twelve kinds of violation, each with the value that the serve
       ['count/one-more', 'S', 'value + 1', undefined],
       ['count/two-replicas-only', 'S', 'planted.hasThreeReplicas ? 1 : value', undefined],
       ['count/single-messages-only', 'S', 'planted.isBatch ? 1 : value', undefined],
+      ['count/not-for-delayed', 'S', "planted.sent === 'delayed' ? 1 : value", undefined],
+      ['count/not-for-timer', 'S', "planted.sent === 'timer' ? 1 : value", undefined],
+      ['count/not-for-transactional', 'S', "planted.sent === 'transactional' ? 1 : value", undefined],
       ['count/forgotten-after-reconnection', 'S', 'planted.hasReconnected ? 1 : value', undefined],
       ['count/forgotten-after-restart', 'S', 'planted.hasRestarted ? 1 : value', undefined],
       ['count/forgotten-after-failover', 'S', 'planted.hasFailedOver ? 1 : value', undefined],
