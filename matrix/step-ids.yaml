@@ -159,7 +159,7 @@ assertions:
   has-many-topics: '* has all of those topics'
   has-topics-and-groups: '* has these topics and consumer groups'
   keeps-topics-and-groups: '* keeps these topics and consumer groups'
-  lacks-topics-without-account: '* lacks these topics and consumer groups, because brokers have no account'
+  lacks-topics-without-account: '* lacks the topics and consumer groups that are not in its log, because brokers have no account'
   nothing-dropped: no replica dropped a topic or consumer group meanwhile
   has-committed-offsets: '* has the committed offsets of the consumer group'
   has-reset-offset: '* has the offset that the operator set'

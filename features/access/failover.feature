@@ -61,13 +61,13 @@ Feature: Failover with access control
       And no acknowledged message is lost
 
   @CTL-ACC-03
-  Rule: Brokers without an account replicate the log, but not the metadata
+  Rule: Brokers without an account replicate the log, but copy no tables
 
     @id:acl-brokers-without-account
-    Scenario: a new master lacks topics and consumer groups because brokers have no account
+    Scenario: without an account, a new master has only the topics and consumer groups that its log records
       Given brokers with the settings
         | innerClientAuthenticationCredentials | |
       And a group under one controller, with traffic
       When topics with a message type and consumer groups are created
       And the master is killed
-      Then the new master lacks these topics and consumer groups, because brokers have no account
+      Then the new master lacks the topics and consumer groups that are not in its log, because brokers have no account

@@ -8,6 +8,7 @@ import { assertHoldsThroughout, until } from '../../base/waiting/until.ts';
 import { assertKnownKeys, stripCustomKeyPrefix } from '../settings/server-keys.ts';
 import type { Role } from '../settings/role.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
+import { ensureTopicOnBroker } from '../traffic/provide-topic.ts';
 import { topic, trafficTopic, type Trial } from '../trial/trial.ts';
 
 /** The time after a broker's start during which it deletes no files. */
@@ -73,9 +74,9 @@ export async function createTopicOnSlaves(trial: Trial): Promise<void> {
 
 /** Makes a replaced master register again as master, and asserts that no NameServer lists it as the master. */
 export async function assertOldMasterStaysUnlisted(trial: Trial, server: PlannedServer): Promise<void> {
-  // Creating a topic makes a broker register.
+  // Creating a topic makes a broker register, even if it has no replica left that could confirm the change.
   const newTopic = { topicName: `${topic}-of-the-old-master`, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
-  await trial.operator.createTopic(plannedAddress(server), newTopic);
+  await ensureTopicOnBroker(trial.operator, plannedAddress(server), newTopic, trial.within('switch'));
   const isOther = (views: readonly NamesrvGroupView[]) =>
     views.every(({ master }) => master !== plannedAddress(server));
   const span = { ...trial.within('quiet'), id: 'new-master-stays-listed' };

@@ -214,7 +214,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     (trial, servers) => trial.with(MetadataCopyCheck).assertStillOn(servers),
     after(createdTables),
   ),
-  'lacks these topics and consumer groups, because brokers have no account': ofEach(
+  'lacks the topics and consumer groups that are not in its log, because brokers have no account': ofEach(
     (trial, server) => trial.with(MetadataCopyCheck).assertMissingWithoutAccount(server),
     { subjects: subjectKindSets.oneReplica },
     after('brokers with access control', createdTables),

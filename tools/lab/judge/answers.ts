@@ -39,6 +39,11 @@ const mayDiffer: readonly Exemption[] = [
     because: 'an election sets them',
   },
   {
+    path: /^GET_BROKER_CONFIG\/accessMessageInMemoryMaxRatio$/,
+    because: 'a broker whose file has brokerRole=SLAVE subtracts 10 at its start, also from a value that it has saved',
+    onlyIf: ({ seen, expected }) => Number(seen) === Number(expected) - 10,
+  },
+  {
     path: /^(GET_ALL_DELAY_OFFSET|GET_TIMER_CHECK_POINT)\//,
     because: 'the master goes on delivering, so a slave can have copied a later position',
     onlyIf: ({ seen = '0', expected = '0' }) => Number(seen) >= Number(expected),

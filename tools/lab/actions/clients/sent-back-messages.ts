@@ -28,6 +28,7 @@ export class SentBackMessages implements MessageSource {
   readonly #trial: Trial;
   readonly #accepted: { readonly key: string }[] = [];
   #consumed = 0;
+  #subscribedAt: PlannedServer | null = null;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -38,7 +39,8 @@ export class SentBackMessages implements MessageSource {
    * would then keep the message itself.
    */
   async sendBackNext(server: PlannedServer): Promise<void> {
-    await this.#subscribe(server);
+    // While replication stalls, a master may not confirm an operator's request.
+    if (server !== this.#subscribedAt) await this.#subscribe(server);
     const message = (await this.#read(server, singleQueueTopic))[this.#consumed++];
     if (message === undefined) throw new ScenarioError(`${server.name} has no further direct message to send back.`);
     const failed = { consumerGroup, physicalOffset: message.physicalOffset, delayLevel: firstRetryLevel };
@@ -87,6 +89,7 @@ export class SentBackMessages implements MessageSource {
       ...subscriptionGroupDefaults,
       groupName: consumerGroup,
     });
+    this.#subscribedAt = server;
   }
 
   async #read(server: PlannedServer, topic: string): Promise<StoredMessage[]> {

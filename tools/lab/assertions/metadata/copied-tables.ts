@@ -118,16 +118,20 @@ export class MetadataCopyCheck {
   }
 
   /**
-   * Asserts that the new master has none of the created topics and consumer groups, and that the lab diagnoses the
-   * missing broker account as the cause.
+   * Asserts that the new master has none of the created topics and consumer groups, or all if its implementation records
+   * them in the commit log. The lab must also diagnose the missing broker account.
    */
   async assertMissingWithoutAccount(master: PlannedServer): Promise<void> {
     const missing = await this.#missingFrom(master);
     const refused = await whyCopyIsRefused(this.#trial);
     const text = `${master.name} lacks ${missing.length} of ${2 * count} topics and consumer groups; ${refused ?? 'nothing keeps slaves from copying them'}`;
     this.#trial.observe('missing', missing.length, text);
-    if (missing.length < 2 * count || !refused?.includes(`${brokerAccountKey} is missing`))
-      throw new ConditionFailure(`${master.name} should have none of them without ${brokerAccountKey}, but ${text}.`);
+    const { isReference, capabilities } = master.target;
+    const areInLog = isReference || capabilities.includes('synchronous-metadata');
+    if (missing.length !== (areInLog ? 0 : 2 * count) || !refused?.includes(`${brokerAccountKey} is missing`))
+      throw new ConditionFailure(
+        `${master.name} should have ${areInLog ? 'all' : 'none'} of them without ${brokerAccountKey}, but ${text}.`,
+      );
   }
 
   async #missingFrom(server: PlannedServer): Promise<readonly string[]> {

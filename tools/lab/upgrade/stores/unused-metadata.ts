@@ -7,7 +7,7 @@ import type { Trial } from '../../trial/trial.ts';
 
 export async function rememberUnusedMetadata(trial: Trial): Promise<void> {
   await trial.with(OperatorChanges).restore();
-  await trial.with(RememberedRecords).remember(seededRecords.topic, ['order', 'true']);
+  await trial.with(RememberedRecords).remember(seededRecords.topic, ['topicFilterType', 'MULTI_TAG']);
   await trial.with(RememberedRecords).remember(seededRecords.group, ['consumeEnable', 'false']);
   await awaitUnusedMetadata(trial);
 }
