@@ -105,6 +105,7 @@ Feature: What a broker recovers and sets up when it starts
     Scenario: no message is lost when a slave is killed before it has copied a message's properties and is elected later
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
+      And sends are acknowledged
       And producers stop
       When a slave is killed
       And the last message in the log of the slave lacks its properties
