@@ -3887,3 +3887,5 @@
   "先停止该 Topic 的生产者，等到它的队列在每个副本上的最大位点都相同。mqadmin deleteTopic 只发给 Master，因此还要用管理 API 的 deleteTopicInBroker 把删除请求发给每个 Slave。"
 "With split registration, a change of brokerPermission reaches only some routes, so producers keep sending to a read-only broker.":
   "启用分批注册时，brokerPermission 的修改只更新部分路由，生产者会继续向只读的 Broker 发送消息。"
+"Restart the consumers of this group's topics before it accepts writes again. They would keep their positions in the emptied queues, and skip new messages.":
+  "在该组恢复写入之前，重启其 Topic 的消费者。否则它们会沿用在已清空队列中的位置，从而跳过新消息。"

@@ -17,6 +17,8 @@ export interface BackgroundConsumerOptions {
   readonly brokerId: number;
   /** Resume from the broker's stored offset when a queue returns to the route, as a stock client does. */
   readonly followsBroker?: boolean;
+  /** By group, the time at which an operator restarted its consumers. With `followsBroker`, they forget their positions. */
+  readonly restarts?: ReadonlyMap<string, number>;
   /** The interval between offset commits of a queue, in ms. With 0, every poll that returns messages commits. */
   readonly commitInterval: number;
   /** Replaces the usual pause between polling rounds. */
@@ -69,7 +71,9 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
    */
   async function queuesNow(): Promise<readonly MessageQueue[]> {
     const queues = await consumer.queues();
-    const names = queues.map(({ brokerName, queueId }) => `${brokerName} ${queueId}`);
+    const names = queues.map(
+      ({ brokerName, queueId }) => `${brokerName} ${queueId} ${options.restarts?.get(brokerName)}`,
+    );
     if (options.followsBroker)
       for (const [i, queue] of queues.entries()) if (!assigned.has(names[i]!)) consumer.forget(queue);
     assigned = new Set(names);

@@ -50,7 +50,7 @@ export interface TrafficOptions {
   readonly siteClients?: ReadonlyMap<string, BaseClientOptions>;
   readonly pace?: Partial<ProducerPace>;
   /** How the consumer commits its offsets. See `BackgroundConsumerOptions`. */
-  readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'commitInterval'>;
+  readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'restarts' | 'commitInterval'>;
   /** Adds batch, large and ordered sends, filtering consumers, and reads from slaves. */
   readonly isMixed?: boolean;
   /** True if the brokers support property filters. Mixed traffic then includes a consumer with such a filter. */

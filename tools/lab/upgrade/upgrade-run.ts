@@ -77,7 +77,8 @@ export class UpgradeRun implements AsyncDisposable {
       throw new SetupError('This plan cannot be run, because no server runs before its first step.');
     const groups = site.groups(false);
     await awaitCondition('online', site, groups, profile);
-    const shared = { site, seed, evidenceFolder, deadline: { deadlineMs: profile.deadlines.online } };
+    const deadline = { deadlineMs: profile.deadlines.online };
+    const shared = { site, seed, evidenceFolder, deadline, discardedAtMs: new Map<string, number>() };
     // Create the production workload's topics before the main topic, so that a slave that has copied the main topic
     // has the others too.
     const production = demonstratesHarm(plan)

@@ -32,7 +32,7 @@ export interface WorkloadOptions extends WorkloadTopicOptions {
    * How the pull consumers keep their offsets. By default, the last messages before an idle period can stay
    * uncommitted.
    */
-  readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'commitInterval'>;
+  readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'restarts' | 'commitInterval'>;
 }
 
 const ticksPerSecond = 5;

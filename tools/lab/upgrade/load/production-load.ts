@@ -20,6 +20,8 @@ export interface ProductionLoadOptions {
   /** The releases before and after the upgrade. Only the kinds that both support are sent. */
   readonly targets: readonly Target[];
   readonly hasProxy: boolean;
+  /** When the store of each group was discarded. */
+  readonly discardedAtMs: ReadonlyMap<string, number>;
   readonly without: readonly WorkloadPart[];
   readonly seed: number;
   readonly evidenceFolder: string;
@@ -85,7 +87,7 @@ export class ProductionLoad implements AsyncDisposable {
     );
     // Commit after every poll and follow the broker's offsets, because plans wait until the consumers have no lag, and
     // may then replace the store.
-    const offsets = { followsBroker: true, commitInterval: 0 };
+    const offsets = { followsBroker: true, restarts: options.discardedAtMs, commitInterval: 0 };
     const shared = { offsets, brokers, parts, seed, evidenceFolder, deadline };
     const workload = await Workload.start({
       ...shared,

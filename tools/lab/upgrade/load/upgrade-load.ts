@@ -47,6 +47,8 @@ export interface UpgradeLoadOptions {
   readonly topic: string;
   readonly seed: number;
   readonly evidenceFolder: string;
+  /** The load notes here when it gives up a group's store. The runbook has the consumers restarted then. */
+  readonly discardedAtMs: Map<string, number>;
   /** Messages per second of each producer. */
   readonly rate: number;
   /** With a plan, the load includes delayed messages and retries. */
@@ -68,8 +70,6 @@ export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
   readonly history: HistoryRecorder;
   /** The load of delayed messages, or a string that says why there is none. Undefined without a plan. */
   readonly #delayed: DelayedLoad | string | undefined;
-  /** When each group's store was discarded, in ms since the epoch. */
-  readonly #storeDiscardedAtMs = new Map<string, number>();
   /** The groups that, at the start of the load, delivered only messages that no failover can truncate. */
   readonly #safeBefore: ReadonlySet<string>;
 
@@ -89,7 +89,7 @@ export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
   static async start(options: UpgradeLoadOptions): Promise<UpgradeLoad> {
     const { site, rate, ...rest } = options;
     const client = (release: Release) => site.cluster.clientOptions(release);
-    const offsets = { followsBroker: true, commitInterval: 0 };
+    const offsets = { followsBroker: true, restarts: options.discardedAtMs, commitInterval: 0 };
     return new UpgradeLoad(options, await Traffic.start({ ...rest, client, offsets, pace: { rate } }));
   }
 
@@ -146,7 +146,7 @@ export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
   }
 
   giveUp(group: string): void {
-    if (!this.#storeDiscardedAtMs.has(group)) this.#storeDiscardedAtMs.set(group, Date.now());
+    if (!this.#options.discardedAtMs.has(group)) this.#options.discardedAtMs.set(group, Date.now());
   }
 
   /** Resolves when each of these groups has acknowledged `count` more messages and all have been delivered. */
@@ -293,7 +293,7 @@ export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
     const delivered = new Set([...this.#ledger.tally.deliveredKeys, ...delayed, ...ofWorkload]);
     return this.#allSends.filter(
       ({ key, brokerName, answeredMs }) =>
-        delivered.has(key) && answeredMs <= (this.#storeDiscardedAtMs.get(brokerName) ?? 0),
+        delivered.has(key) && answeredMs <= (this.#options.discardedAtMs.get(brokerName) ?? 0),
     );
   }
 
@@ -377,7 +377,7 @@ export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
   }
 
   #markIfDiscarded<R extends SendAttempt | Delivery>(row: R, atMs: number): R {
-    const givenUpMs = this.#storeDiscardedAtMs.get(row.brokerName);
+    const givenUpMs = this.#options.discardedAtMs.get(row.brokerName);
     return givenUpMs !== undefined && atMs <= givenUpMs ? { ...row, brokerName: row.brokerName + givenUpMark } : row;
   }
 

@@ -211,7 +211,7 @@ export class ScriptBuilder {
       groups,
       before,
       after,
-      hand: instructions((role) => instructionTemplateOfStep(written, role)),
+      hand: instructions((role) => [...instructionTemplateOfStep(written, role), ...consumerRestart(context)]),
       rollback: undo && {
         action: undo.action,
         before: rollbackPreconditions(
@@ -304,6 +304,17 @@ function pausesWrites(group: string, { effects, members, state }: StepContext): 
   const { master } = state.group(group);
   if (effects.process !== 'stops' || state.modeOf(master) === 'fixed') return false;
   return members.includes(master) || isSettingTrue(state.of(master).process?.settings.allAckInSyncStateSet);
+}
+
+/** Apache's consumers keep a queue, and their position in it, while the NameServers have no route for its topic. */
+function consumerRestart({ effects, members, masters }: StepContext): string[] {
+  const emptiesMaster =
+    effects.store === 'empties' && members.some((member) => masters.get(member.group ?? '') === member);
+  return emptiesMaster
+    ? [
+        t`Restart the consumers of this group's topics before it accepts writes again. They would keep their positions in the emptied queues, and skip new messages.`,
+      ]
+    : [];
 }
 
 function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boolean {
