@@ -50,7 +50,11 @@ export async function makeRoundTrip(plan: UpgradePlan, from: Target, to: Target)
   for (const seed of [1, 2]) {
     const isFirst = seed === 1;
     const traffic = { site, plan, topic, seed, rate: 40, deadline };
-    await using load = await UpgradeLoad.start({ ...traffic, evidenceFolder: path.join(folder.path, `load-${seed}`) });
+    await using load = await UpgradeLoad.start({
+      discardedAtMs: new Map(),
+      ...traffic,
+      evidenceFolder: path.join(folder.path, `load-${seed}`),
+    });
     await load.awaitFlow(groups, proofMessages);
     let firstStop: Promise<string | null | undefined> | undefined;
     const onEvent = (event: PlanEvent) => {

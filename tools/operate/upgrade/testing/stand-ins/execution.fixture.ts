@@ -56,7 +56,13 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   const groups = site.groups(false);
   for (const group of groups) await createLoadTopic(site, group, profile);
   const traffic = { topic, seed: 1, rate: 50, ...(upgrade.sendsDelayed && { plan: planOf(runbook) }) };
-  await using load = await UpgradeLoad.start({ site, evidenceFolder: scratch, deadline, ...traffic });
+  await using load = await UpgradeLoad.start({
+    discardedAtMs: new Map(),
+    site,
+    evidenceFolder: scratch,
+    deadline,
+    ...traffic,
+  });
   await load.awaitFlow(groups, messagesBefore);
   const window = readFileSync(path.join(printed, 'window.md'), 'utf8');
   await work(new RunbookExecutor(runbook, { machines, load, deadline, misprint, window }), machines, printed);
