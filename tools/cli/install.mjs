@@ -22,7 +22,7 @@ const nodeProgram = 'node_modules/node/bin/node';
 const installedLock = 'node_modules/.package-lock.json';
 
 const allPackages = {
-  what: "Installing the project's packages, 460 MB",
+  what: "Installing the project's packages, 500 MB",
   options: ['--include=dev'],
   isNeeded: () => true,
 };
