@@ -7,3 +7,4 @@ changes:
       const dueMs = message.storeTimestamp + this.#delaysMs[level]!;
 noticedBy:
   - features/election/losing-a-master.feature
+missed: Apache RocketMQ does not promise a single delivery across a failover, and planted defects get only the checks that it gets.

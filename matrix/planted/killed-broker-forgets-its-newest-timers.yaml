@@ -11,4 +11,4 @@ changes:
             if (slotMs >= keptMs) this.wheel.linkUnit(slotMs, pos, 1);
           });
 noticedBy:
-  - features/replication/epochs.feature
+  - all-servers-restart/killed-timers

@@ -13,5 +13,5 @@ changes:
       known.set(queueId, Math.max(known.get(queueId) ?? -1, offset));
 noticedBy:
   - features/replication/group-progress.feature
-says: an operator had
+says: for the offset of the consumer group
 proves: [CTL-OPS-08]

@@ -6,4 +6,5 @@ changes:
     to: |-
       isFiller(view, at) || readInt64(view, at) <= minPhysicOffset;
 noticedBy:
-  - features/election/losing-a-master.feature
+  # In controller mode, the log begins with an operator's change, and not with a message.
+  - old-sync-master-loses-slave

@@ -160,7 +160,7 @@ export class OperatorChanges {
     const { waitsForSlavesMs } = this.options;
     const { operator } = observer;
     const namesrvs = observer.running('namesrv').map((namesrv) => namesrv.address);
-    for (const { entry, make, inNamesrv, expected, needsRelease5 = false } of acts) {
+    for (const { entry, make, inNamesrv, expected, isByClient = false, needsRelease5 = false } of acts) {
       if (needsRelease5 && this.#hasRelease4) continue;
       const { name: master, address } = await observer.master(group);
       const before = this.#electable;
@@ -174,7 +174,7 @@ export class OperatorChanges {
         throw thrown;
       });
       const answeredMs = Date.now();
-      const isWithSlaves = waitsForSlavesMs !== null && answeredMs - sentMs < waitsForSlavesMs;
+      const isWithSlaves = !isByClient && waitsForSlavesMs !== null && answeredMs - sentMs < waitsForSlavesMs;
       const members = isWithSlaves ? this.#electable.filter((name) => before.includes(name)) : [];
       const value = predicted ?? (await this.#reader(address).read(seededRecords[entry]));
       this.#changes.push({ entry, value, master, answeredMs, knownTo: [master, ...members] });

@@ -33,6 +33,8 @@ export interface OperatorAction {
   readonly inNamesrv?: (operator: Operator, address: string) => Promise<void>;
   /** Computes the new answers from the previous ones. If absent, they are read from the master. */
   readonly expected?: (before: Answers) => Answers;
+  /** No master waits for its slaves to have it. */
+  readonly isByClient?: true;
   /** Release 4 does not support the request, or one of its fields. */
   readonly needsRelease5?: true;
 }
@@ -94,7 +96,7 @@ const offset =
   (operator, address) =>
     operator.commitOffset(address, { topic: changedTopicName, consumerGroup, queueId: 0, offset: value });
 
-const rewind = (value: number): OperatorAction => ({
+const moveOffset = (value: number): OperatorAction => ({
   entry: 'offset',
   make: offset(changedGroup, value),
   // The table of offsets has the value under the id of its queue.
@@ -109,8 +111,11 @@ const requestMode: OperatorAction['make'] = (operator, address) =>
     popShareQueueNum: 3,
   });
 
-/** The change that is made just before all servers stop. A broker must persist it during a clean shutdown. */
-export const changeBeforeRestart: OperatorAction = rewind(3);
+/**
+ * The change that is made just before all servers stop. It moves the offset forward, as a consumer does, so a broker
+ * saves it only periodically and at a clean shutdown.
+ */
+export const changeBeforeRestart: OperatorAction = { ...moveOffset(12), isByClient: true };
 
 /** The changes that check that a topic keeps its message type when a later update does not mention it. */
 export const messageTypeActions: readonly OperatorAction[] = [
@@ -123,7 +128,7 @@ export const operatorChangeActions: readonly OperatorAction[] = [
   { entry: 'topic', make: topic(changedTopicName, 2) },
   { entry: 'group', make: group(changedGroup, 3) },
   { entry: 'offset', make: offset(changedGroup, 20) },
-  rewind(9),
+  moveOffset(9),
   { entry: 'requestMode', make: requestMode, needsRelease5: true },
   { entry: 'deleted', make: group(deletedGroup, 3) },
   { entry: 'deletedTopic', make: topic(deletedTopic, 1) },
@@ -139,7 +144,7 @@ export const operatorChangeActions: readonly OperatorAction[] = [
   // Changing a topic makes the broker register again, which also publishes the deletions above.
   { entry: 'topic', make: topic(changedTopicName, 5), expected: only({ writeQueueNums: 5 }) },
   { entry: 'group', make: group(changedGroup, 7), expected: only({ retryMaxTimes: 7 }) },
-  rewind(4),
+  moveOffset(4),
   {
     entry: 'deleted',
     make: (operator, address) => operator.deleteSubscriptionGroup(address, deletedGroup, true),
