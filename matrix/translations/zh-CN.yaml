@@ -2273,10 +2273,6 @@
   "本次升级会在 {0} 上引入一种丢消息的情形，{1}。{2}"
 "There is no workaround.":
   "没有规避办法。"
-"This upgrade adds {0} to lose messages on {1} under rare conditions":
-  "本次升级会在 {1} 上引入 {0}，它们会在罕见条件下丢消息"
-", which the runbook lists under \"Verification\". For example:":
-  "，操作手册的“验证”一节列出了它们。例如："
 "Known issues that this upgrade adds":
   "本次升级引入的已知问题"
 "While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.":
@@ -2633,8 +2629,6 @@
   "Switchlab 自带的服务端只是模仿 {0}。要用 Apache RocketMQ 演练，请指定前后两个版本{1}，例如："
 "Which release do you run now? No image tag or start command names it, so the plan, its settings and its risks assume {0}. mqadmin clusterList shows yours. Rehearse again with --from RELEASE.":
   "你现在运行的是哪个版本？镜像标签和启动命令都没有指明，因此方案、配置和风险均假定为 {0}。mqadmin clusterList 可以显示你的版本。请加上 --from RELEASE 重新演练。"
-"{0} that this upgrade adds, which the runbook lists under \"Verification\".":
-  "本次升级引入的 {0}，列在操作手册的“验证”一节。"
 "Compared with {0}, {1} adds {2}.":
   "与 {0} 相比，{1} 引入 {2}。"
 "It removes {0}.":
@@ -3185,8 +3179,6 @@
   "条重复消息"
 "check":
   "项检查"
-"way":
-  "种情形"
 "replication":
   "复制方式"
 "the minimum number of copies of an acknowledged message":
@@ -3313,8 +3305,6 @@
   "把 {0} 从 {1} 复制到 {store}。"
 "{0} stops here, and no later step starts it.":
   "{0} 在此停止，之后没有步骤启动它。"
-"Add \"start\" after this step.":
-  "请在本步骤之后添加 \"start\"。"
 "After the last step, {0} still refuses writes as master.":
   "最后一步之后，{0} 作为 Master 仍然拒绝写入。"
 "Add \"{0}\" for it, at a point where it runs.":
@@ -3889,3 +3879,39 @@
   "启用分批注册时，brokerPermission 的修改只更新部分路由，生产者会继续向只读的 Broker 发送消息。"
 "Restart the consumers of this group's topics before it accepts writes again. They would keep their positions in the emptied queues, and skip new messages.":
   "在该组恢复写入之前，重启其 Topic 的消费者。否则它们会沿用在已清空队列中的位置，从而跳过新消息。"
+"Host":
+  "主机"
+"Server":
+  "服务"
+"Now":
+  "当前"
+"Afterwards":
+  "之后"
+"{0}, controller":
+  "{0}，Controller"
+"{0}, NameServer with a controller":
+  "{0}，内嵌 Controller 的 NameServer"
+"embedded controller":
+  "内嵌 Controller"
+"back to {0}":
+  "退回 {0}"
+"retired":
+  "下线"
+"Nothing to do: by your files, the servers already have the release and the mode of the plan {0}.":
+  "无需操作：根据你的文件，各服务已经处于计划 {0} 的版本和模式。"
+"The steps change only these groups: {0}.":
+  "这些步骤只变更以下 Broker 组：{0}。"
+"Are these hosts different machines: {0}? Your files do not show it, so the effect of losing one is unknown. Write each host the same way everywhere, or name the host of each broker's file with --host or --hosts-by-folder.":
+  "这些主机是不同的机器吗：{0}？从你的文件中无法判断，因此不知道失去其中一台的影响。请在各处用同一种写法表示每台主机，或用 --host 或 --hosts-by-folder 指定每个 Broker 配置文件所在的主机。"
+"Retire":
+  "下线"
+"Add \"start\" after this step. If the server is to leave the cluster, write \"retire\" in place of \"stop\".":
+  "在这一步之后添加 \"start\"。如果该服务要退出集群，请把 \"stop\" 改为 \"retire\"。"
+"Keep it from starting again, and remove {address} from the NameServer addresses of every broker and client.":
+  "防止它再次启动，并从每个 Broker 和客户端的 NameServer 地址中删除 {address}。"
+"Keep it from starting again.":
+  "防止它再次启动。"
+"Keep it from starting again. Keep its store, {store}, as long as you may want to roll back.":
+  "防止它再次启动。只要还可能回滚，就保留它的存储目录 {store}。"
+"The last messages before a power loss, because DLedger mode ignores flushDiskType, and the sends to {0} do not wait for the disk.":
+  "断电前的最后一批消息，因为 DLedger 模式忽略 flushDiskType，发往 {0} 的消息不等待刷盘。"

@@ -8,6 +8,8 @@ import type { Condition } from './conditions/condition.ts';
  */
 export interface VerbEffects {
   readonly process?: 'stops' | 'starts';
+  /** The server is meant to stay stopped. */
+  readonly retires?: true;
   /**
    * How the verb changes a running broker's write permission. `forbids` and `allows` also change the broker's
    * configuration file, whereas `suspends` lasts only until a restart.

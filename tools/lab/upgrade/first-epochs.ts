@@ -15,6 +15,7 @@ export async function probeFirstEpochs(
   if (plan.start.roles !== 'fixed') return createProbeResult('first-epochs', false);
   const elected = site.brokers
     .filter((member) => !member.joins && isRunning(member) && roleModeOf(member.prepared.config) === 'elected')
+    .filter(({ settings = {} }) => roleModeOf(settings) !== 'elected')
     .filter(({ name }) => surviving.has(name, 'messages'));
   const begins = await Promise.all(
     elected.map(async ({ name }) => {

@@ -1,3 +1,4 @@
+import type { Role } from '../settings/role.ts';
 import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
 import type { PlanHeader, PlanStart } from './format/plan-header.ts';
@@ -35,6 +36,8 @@ export interface PlanStep extends ServerSelection {
   readonly onlyOn?: '4.x' | '5.x';
   readonly onlyWith?: readonly string[];
   readonly onlyWithOtherGroups?: boolean;
+  /** The step applies only to a NameServer that is to get a controller, and has none yet. */
+  readonly onlyToEmbed?: true;
   readonly before?: readonly Condition[];
   readonly after?: readonly Condition[];
   /** How to undo the step. Null if there is nothing to undo. */
@@ -69,5 +72,22 @@ export interface UpgradePlan extends Readonly<PlanHeader> {
   readonly title: string;
   readonly start: PlanStart;
   readonly mayKeepRelease: boolean;
+  /** The running groups to which the steps apply. Default: all. */
+  readonly groups?: readonly string[];
   readonly stages: readonly PlanStage[];
+}
+
+/** The release of `--from`, or that of `--to`. */
+export type UpgradeSide = 'from' | 'to';
+
+interface StartingServer {
+  readonly role: Role;
+  readonly joins: boolean;
+  readonly runs?: UpgradeSide | undefined;
+}
+
+/** The release with which a server begins: the one that its files show, or else the one that the plan expects. */
+export function initialSide({ start }: Pick<UpgradePlan, 'start'>, { role, joins, runs }: StartingServer): UpgradeSide {
+  if (joins) return 'to';
+  return runs ?? (start[role] === 'from' ? 'from' : 'to');
 }

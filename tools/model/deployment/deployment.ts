@@ -5,6 +5,7 @@ import type { ConfFile } from './conf-file.ts';
 import type { AuxiliaryFile } from './auxiliary-files/auxiliary-file.ts';
 import type { FileLocation, Workload } from './platforms/workload.ts';
 import { announcedHost, parseEndpoint, isLoopback, isWildcard, normalizedHost } from './host.ts';
+import { type HostClaim, HostInventory } from './host-inventory.ts';
 import { isPlaceholder } from './text/placeholder.ts';
 import { raftMembersOf, ownRaftMember } from './raft-members.ts';
 
@@ -28,6 +29,7 @@ export class Deployment {
   /** The containers that run a RocketMQ program, including those without a configuration file. */
   readonly workloads: readonly Workload[];
   #declaredHosts: Map<ConfFile, string | null> | undefined;
+  #hosts: HostInventory | undefined;
   #isOneMachine: boolean | undefined;
   #namedHosts: Map<string, NamedHost> | undefined;
 
@@ -85,6 +87,11 @@ export class Deployment {
 
   get controllerModeBrokers(): ConfFile[] {
     return this.brokers.filter(inControllerMode);
+  }
+
+  get hosts(): HostInventory {
+    this.#hosts ??= new HostInventory(this.files.flatMap(hostClaimOf));
+    return this.#hosts;
   }
 
   /** The normalized host of a file; null if unknown. If all files name only loopback addresses, they share one host. */
@@ -163,6 +170,13 @@ function declaredHost(file: ConfFile): string | null {
   // A broker that reaches all other servers by loopback runs on their machine.
   const others = contactedHosts(file);
   return others.length > 0 && others.every(isLoopback) ? '127.0.0.1' : null;
+}
+
+/** A container announces its own name or that of a service, which says nothing about its machine. */
+function hostClaimOf(file: ConfFile): HostClaim[] {
+  const { host: given, workload } = file.facts;
+  const announced = ownHost(file) ?? '';
+  return given === null || workload != null || announced === '' || isWildcard(announced) ? [] : [{ given, announced }];
 }
 
 /** Whether the host of the file's process has to be inferred, because neither the user nor the file names it. */

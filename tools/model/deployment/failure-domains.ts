@@ -5,7 +5,7 @@ import type { ConfFile } from './conf-file.ts';
 import { ownAddress } from './controllers.ts';
 import type { ConfiguredGroup, Deployment } from './deployment.ts';
 import { inDLedgerMode } from './dledger-groups.ts';
-import { announcedHost, isLoopback, normalizedHost, parseEndpoint, normalizedAddress } from './host.ts';
+import { announcedHost, isLoopback, parseEndpoint, normalizedAddress } from './host.ts';
 import { placedControllers } from './placed-servers.ts';
 import type { Workload } from './platforms/workload.ts';
 import { raftMembersOf } from './raft-members.ts';
@@ -36,7 +36,9 @@ export function replicaDomains(deployment: Deployment, { replicas }: ConfiguredG
   );
   const file = replicas[0]!;
   const peers = inDLedgerMode(file) ? raftMembersOf(file) : [];
-  return peers.length > placements.length ? peers.map(({ host }) => ({ domain: hostNamed(host), file })) : placements;
+  return peers.length > placements.length
+    ? peers.map(({ host }) => ({ domain: hostNamed(deployment, host), file }))
+    : placements;
 }
 
 /** Returns the failure domain of each member of a controller group; empty if the members are unknown. */
@@ -48,7 +50,7 @@ export function controllerDomains(deployment: Deployment, files: readonly ConfFi
   if (fileDomains.length === members.length && files.some(({ facts }) => facts.workload != null)) return fileDomains;
   // If there are no controller files and only one address is known, the group's size is unknown: a broker can discover
   // the other members from that one address.
-  return files.length === 0 && members.length === 1 ? [] : members.map(({ host }) => hostNamed(host));
+  return files.length === 0 && members.length === 1 ? [] : members.map(({ host }) => hostNamed(deployment, host));
 }
 
 /** Returns the failure domain of each NameServer; empty if the NameServers are unknown. */
@@ -61,7 +63,7 @@ export function namesrvDomains(deployment: Deployment): FailureDomain[] {
     .filter(({ role }) => role === 'namesrv')
     .flatMap((workload) => workloadDomains(deployment, workload));
   if (contained.length >= listed.length) return contained;
-  return listed.flatMap((address) => parseEndpoint(address) ?? []).map(({ host }) => hostNamed(host));
+  return listed.flatMap((address) => parseEndpoint(address) ?? []).map(({ host }) => hostNamed(deployment, host));
 }
 
 function domainsOf(deployment: Deployment, file: ConfFile): FailureDomain[] {
@@ -71,11 +73,11 @@ function domainsOf(deployment: Deployment, file: ConfFile): FailureDomain[] {
   return [
     host === null
       ? { kind: 'host of', name: within == null ? file.path : `${file.path} (${within})` }
-      : hostNamed(host),
+      : hostNamed(deployment, host),
   ];
 }
 
-function workloadDomains({ files }: Deployment, workload: Workload, host: string | null = null): FailureDomain[] {
+function workloadDomains(deployment: Deployment, workload: Workload, host: string | null = null): FailureDomain[] {
   const { name, replicas: length, pods, path } = workload;
   if (pods !== undefined) {
     const names = pods.names.slice(Math.max(0, pods.names.indexOf(name)));
@@ -86,10 +88,14 @@ function workloadDomains({ files }: Deployment, workload: Workload, host: string
     }));
   }
   // Assume that the containers defined in one file run on the same host, unless they announce different hosts.
-  const beside = files.flatMap((file) => (file.facts.workload?.path === path ? (dockerHostOf(file) ?? []) : []));
+  const beside = deployment.files.flatMap((file) =>
+    file.facts.workload?.path === path ? (dockerHostOf(file) ?? []) : [],
+  );
   const [only, other] = new Set(host === null ? beside : [host]);
   const unknown = { kind: 'host of', name: other === undefined ? path : `${path} (${name})` } as const;
-  return Array.from({ length }, () => (only === undefined || other !== undefined ? unknown : hostNamed(only)));
+  return Array.from({ length }, () =>
+    only === undefined || other !== undefined ? unknown : hostNamed(deployment, only),
+  );
 }
 
 /**
@@ -102,6 +108,6 @@ function dockerHostOf(file: ConfFile): string | null {
   return host == null || file.facts.workload?.docker?.names.includes(host) ? null : host;
 }
 
-function hostNamed(host: string): FailureDomain {
-  return { kind: 'host', name: isLoopback(host) ? '127.0.0.1' : normalizedHost(host) };
+function hostNamed({ hosts }: Deployment, host: string): FailureDomain {
+  return { kind: 'host', name: isLoopback(host) ? '127.0.0.1' : hosts.machineOf(host).name };
 }

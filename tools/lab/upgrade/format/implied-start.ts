@@ -5,10 +5,12 @@ import type { PlanStart } from './plan-header.ts';
 import { changedKeys, changesProcess } from '../effects.ts';
 import { effectsOf } from '../verbs/verbs.ts';
 import type { NameableServer } from './server-names.ts';
+import { changedGroupsOf } from './changed-groups.ts';
 
 /** What the user's files say about the cluster. */
 export interface UserClusterSummary {
-  readonly roles: PlanStart['roles'];
+  /** How each running group gets its roles. */
+  readonly roles: ReadonlyMap<string, PlanStart['roles']>;
   /** Whether the cluster has controllers. `new` means that the user has named them as servers to add. */
   readonly controllers: 'none' | 'given' | 'new';
   readonly servers: readonly NameableServer[];
@@ -30,7 +32,8 @@ export function inferPlanStart(
   const startsControllers = first?.effects.process === 'starts';
   const entersMode = changes('enableControllerMode');
   const ownRoles = first === undefined || startsControllers || entersMode ? 'fixed' : 'elected';
-  const roles = cluster?.roles ?? (changes('enableDLegerCommitLog') ? 'dledger' : ownRoles);
+  const roles =
+    (cluster && rolesOfChangedGroups(stages, cluster)) ?? (changes('enableDLegerCommitLog') ? 'dledger' : ownRoles);
   const joins = roles !== 'elected' && (startsControllers || cluster?.controllers === 'new');
   const run = !joins && (roles === 'elected' || entersMode || first !== undefined || cluster?.controllers === 'given');
   const brokersJoin = steps.some(({ on }) => /joining (broker|group)/.test(on));
@@ -50,6 +53,13 @@ export function inferPlanStart(
     accounts: false,
   };
   return { start, stages: joins ? stages.map(withJoiningControllers) : stages };
+}
+
+/** During a move, the cluster has both modes. The plan is then for the groups that it names, or that have yet to move. */
+function rolesOfChangedGroups(stages: readonly PlanStage[], { roles }: UserClusterSummary): PlanStart['roles'] {
+  const { named, isComplete } = changedGroupsOf(stages);
+  const ofNamed = isComplete ? roles.get(named[0]!) : undefined;
+  return ofNamed ?? [...roles.values()].find((mode) => mode !== 'elected') ?? 'elected';
 }
 
 /**

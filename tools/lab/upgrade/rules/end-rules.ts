@@ -20,7 +20,7 @@ interface EndRule extends OrderRule {
 export const endOfPlanRules: readonly EndRule[] = [
   {
     id: 'left-stopped',
-    about: 'A server is never started again, and no other replaces it.',
+    about: 'A server is never started again, and is neither replaced nor retired.',
     consequences: [
       'no-writable-group',
       'last-nameserver',
@@ -36,10 +36,12 @@ export const endOfPlanRules: readonly EndRule[] = [
       const isReplacement = (other: SiteMember) =>
         other.controllerAddress === controllerAddress || (other.joins && raftIdOf(other) === raftIdOf(member));
       if (member.role === 'controller' && state.runningControllers.some(isReplacement)) return null;
-      if (group !== null && isReplaced(group, state)) return undrainedGroupMistake(group, state);
+      if (group !== null && (isReplaced(group, state) || isRetired(group, state)))
+        return undrainedGroupMistake(group, state);
+      if (state.of(member).isRetired) return null;
       return {
         harm: t`${name} stops here, and no later step starts it.`,
-        remedy: t`Add "start" after this step.`,
+        remedy: t`Add "start" after this step. If the server is to leave the cluster, write "retire" in place of "stop".`,
         proof: { condition: 'serves', members: [member], step: number },
       };
     },
@@ -180,7 +182,9 @@ export const endOfPlanRules: readonly EndRule[] = [
     check(member, { state }) {
       const { site } = state;
       if (site.from.name === site.to.name || state.of(member).target !== site.from) return null;
-      const isNew = (member: SiteMember) => state.of(member).isSwitched;
+      // A downgrade is meant to leave the server on the old release.
+      if (state.history.wasSwitched(member)) return null;
+      const isNew = (other: SiteMember) => state.of(other).isSwitched;
       if (!site.replicas(member.group ?? '').some(isNew) && site.members.some(isNew)) return null;
       return {
         harm: t`${member.name} starts on the old release again, and stays on it.`,
@@ -192,3 +196,6 @@ export const endOfPlanRules: readonly EndRule[] = [
 
 const isReplaced = (group: string, state: PlannedState) =>
   state.site.replicasAndSuccessors(group).some((replica) => replica.replaces === group && state.runs(replica));
+
+const isRetired = (group: string, state: PlannedState): boolean =>
+  state.site.replicas(group).every((replica) => state.of(replica).isRetired);

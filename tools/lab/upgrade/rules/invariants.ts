@@ -108,8 +108,8 @@ export const planInvariants: readonly PlanInvariant[] = [
 ];
 
 /** Controllers up to 5.1.0 cannot pass their records to a later release, so all of them are replaced at once. */
-const mustStartAfresh = ({ site }: PlannedState) =>
-  usesOldControllerFormat(site.from) && !usesOldControllerFormat(site.to);
+const mustStartAfresh = (state: PlannedState) =>
+  state.site.members.some((member) => state.initialOf(member).hasOldRecords) && !usesOldControllerFormat(state.site.to);
 
 /**
  * Returns a violation for each invariant that this step has broken.

@@ -23,8 +23,9 @@ export function namesrvWithControllerKeys(controller: SiteMember, namesrv: SiteM
   const incoming = Object.entries(settings ?? {}).filter(([key]) => !namesrvKeys.includes(key));
   // Where both files have a key, the controller's value applies.
   const overriding = Object.entries(prepared.config).filter(([key]) => incoming.some(([name]) => name === key));
+  const { enableControllerInNamesrv: _, ...keys } = prepared.config;
   namesrv.prepared.reconfigure({
-    config: { ...prepared.config, ...namesrv.prepared.config, ...Object.fromEntries(overriding) },
+    config: { ...keys, ...namesrv.prepared.config, ...Object.fromEntries(overriding) },
     serves: [
       { role: 'namesrv', listens: listenAddress(namesrv.address) },
       { role: 'controller', listens: listenAddress(address) },
@@ -34,7 +35,9 @@ export function namesrvWithControllerKeys(controller: SiteMember, namesrv: SiteM
   if (settings === undefined) return host;
   return {
     ...host,
-    incomingControllerSettings: Object.fromEntries(incoming),
+    incomingControllerSettings: Object.fromEntries(
+      incoming.filter(([key, value]) => namesrv.settings?.[key] !== value),
+    ),
     labels: { ...namesrv.labels, controllerAddress: labels.address ?? address },
   };
 }

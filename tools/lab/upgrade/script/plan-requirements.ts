@@ -2,6 +2,7 @@ import type { Target } from '../../targets/target.ts';
 import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
 import type { Role } from '../../settings/role.ts';
 import type { UpgradePlan } from '../plan.ts';
+import { changedGroupsOf } from '../format/changed-groups.ts';
 import { rolesOfSelector } from '../format/selectors.ts';
 import { isInVersionRange, isAtLeastRelease } from './release-ranges.ts';
 import { effectsOf } from '../verbs/verbs.ts';
@@ -65,7 +66,10 @@ export function unmetRequirement(plan: UpgradePlan, facts: ClusterFacts): string
 /** All reasons why a plan cannot run on a cluster, each as a sentence that begins with "it". */
 export function unmetRequirements(plan: UpgradePlan, facts: ClusterFacts): string[] {
   const { from, to, start } = plan;
-  const { namesrvs, groups } = facts;
+  const { namesrvs } = facts;
+  const { named, isComplete } = changedGroupsOf(plan.stages);
+  const changed = isComplete ? named : plan.groups;
+  const groups = [...facts.groups].filter(([group]) => changed?.includes(group) ?? true);
   return [
     isInVersionRange(facts.from, from)
       ? null
@@ -74,7 +78,7 @@ export function unmetRequirements(plan: UpgradePlan, facts: ClusterFacts): strin
     namesrvs >= start.namesrvsLeast
       ? null
       : `it needs ${start.namesrvsLeast} NameServers, but the cluster has ${namesrvs}.`,
-    firstOf([...groups], ([group, replicas]) => groupMisfit(plan, group, replicas)),
+    firstOf(groups, ([group, replicas]) => groupMisfit(plan, group, replicas)),
     controllersMisfit(plan, facts),
     accessMisfit(plan, facts),
   ].filter((reason) => reason !== null);

@@ -82,9 +82,13 @@ export class ScriptBuilder {
     const masters = this.#masters;
     const eligible = selected.filter((member) => appliesTo(member, step, state));
     withErrorLocation(step.place, () => {
-      if (effectsOf(step.do).files === 'restores' && step.hand === undefined)
-        throw new SetupError('"restore" is only for a rollback. Use "set" or "unset".');
-      for (const { action, members } of expandAction(step.do, eligible, state)) {
+      const upgraded = effectsOf(step.do).release === 'from' ? eligible.find(({ runs }) => runs === 'to') : undefined;
+      if (upgraded !== undefined)
+        throw new SetupError(
+          `${upgraded.name} already runs the new release, and your files do not show how it ran the old one. Use the rollback in the runbook that upgraded it.`,
+        );
+      const restores = effectsOf(step.do).files === 'restores' && step.hand === undefined;
+      for (const { action, members } of (restores ? expandRestore : expandAction)(step.do, eligible, state)) {
         const touched = groupsOf(members);
         const number = this.#entries.length + 1;
         const groups = touched.length > 0 ? touched : run.place.groups;
@@ -322,6 +326,7 @@ function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boo
   // A built-in plan must not open a group that the user keeps read-only.
   if (isShipped && effectsOf(step.do).writes === 'allows' && !permitsWrites(state.initialOf(member).settings))
     return false;
+  if (step.onlyToEmbed && (member.incomingControllerSettings === undefined || state.isController(member))) return false;
   const settings = member.settings ?? member.prepared.config;
   const isSet = (key: string) => !/^\s*(false)?\s*$/i.test(String(settings[key] ?? ''));
   return (onlyOn === undefined || state.seriesOf(member) === onlyOn) && (onlyWith?.some(isSet) ?? true);
@@ -358,6 +363,29 @@ function expandAction(
     .filter(({ settings }) => Object.keys(settings).length > 0);
   return [...Map.groupBy(missing, ({ settings }) => JSON.stringify(settings)).values()].map((same) => ({
     action: { verb: 'set', of: same[0]!.settings },
+    members: same.map(({ member }) => member),
+  }));
+}
+
+/** Expands a `restore` into the steps that remove the keys that a server did not have at first, and set the others. */
+function expandRestore(
+  action: PlanAction,
+  members: readonly SiteMember[],
+  state: PlannedState,
+): ReturnType<typeof expandAction> {
+  const keys = action.of as readonly string[];
+  const actionsOf = (member: SiteMember): PlanAction[] => {
+    const { settings } = state.initialOf(member);
+    const { removed = [], kept = [] } = Object.groupBy(keys, (key) => (key in settings ? 'kept' : 'removed'));
+    const values = Object.fromEntries(kept.map((key) => [key, settings[key]!]));
+    return [
+      ...(removed.length === 0 ? [] : [{ verb: 'unset', of: removed } as const]),
+      ...(kept.length === 0 ? [] : [{ verb: 'set', of: values } as const]),
+    ];
+  };
+  const needed = members.flatMap((member) => actionsOf(member).map((its) => ({ action: its, member })));
+  return Array.from(Map.groupBy(needed, (entry) => JSON.stringify(entry.action)).values(), (same) => ({
+    action: same[0]!.action,
     members: same.map(({ member }) => member),
   }));
 }

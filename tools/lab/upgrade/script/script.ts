@@ -5,7 +5,7 @@ import { PlannedState } from '../state/planned-state.ts';
 import { hasKnownIssue, isInVersionRange } from './release-ranges.ts';
 import { ScriptBuilder } from './script-builder.ts';
 import type { InitialMasters, ScriptStep } from './script-step.ts';
-import { selectedSiteMembers, stageRunsOf } from './selection.ts';
+import { selectedSiteMembers, type StageRun, stageRunsOf } from './selection.ts';
 import { hostsController, type Site, type SiteMember } from '../site.ts';
 import type { Effects } from '../effects.ts';
 import { effectsOf } from '../verbs/verbs.ts';
@@ -23,7 +23,7 @@ export async function findInitialMasters(site: Site): Promise<InitialMasters> {
 export function expandPlanToScript(plan: UpgradePlan, site: Site, masters: InitialMasters): ScriptStep[] {
   const unmet = unmetRequirement(plan, factsOf(site));
   if (unmet !== null) throw new SetupError(`The plan "${plan.name}" does not fit: ${unmet}`);
-  const runs = stageRunsOf(plan.stages, site, masters);
+  const runs = stageRunsOf(plan.stages, site, masters).filter((run) => isStillDue(run, plan, site));
   const hasOtherGroups = site.groups(false).length > 1;
   const keepsRelease = plan.mayKeepRelease && site.from.name === site.to.name;
   // Some steps are needless if the release stays the same. The step that completes the settings is needless only if the
@@ -35,11 +35,14 @@ export function expandPlanToScript(plan: UpgradePlan, site: Site, masters: Initi
     !(keepsRelease && isNeedless(effectsOf(action))) &&
     (avoids === undefined || hasKnownIssue(site.to, avoids)) &&
     (onlyTo === undefined || isInVersionRange(site.to, onlyTo));
+  const isPlanned = ({ group, replaces }: SiteMember) => isGroupPlanned(plan, replaces ?? group);
   const steps = withRepeatedUpgrades(
     runs.flatMap((run) =>
-      run.stage.steps
-        .filter(applies)
-        .map((step) => ({ run, step, selected: selectedSiteMembers(step, run.place, site, masters) })),
+      run.stage.steps.filter(applies).map((step) => ({
+        run,
+        step,
+        selected: selectedSiteMembers(step, run.place, site, masters).filter(isPlanned),
+      })),
     ),
     keepsRelease,
   );
@@ -53,9 +56,24 @@ export function expandPlanToScript(plan: UpgradePlan, site: Site, masters: Initi
   return builder.finish();
 }
 
+const isGroupPlanned = ({ groups }: UpgradePlan, group: string | null): boolean =>
+  group === null || (groups?.includes(group) ?? true);
+
+/** False for a run on a group that the plan leaves out, and for one that would restart a server only to upgrade it again. */
+function isStillDue({ stage, place: { member, groups } }: StageRun, plan: UpgradePlan, site: Site): boolean {
+  if (member === null)
+    return stage.for === 'once' || isGroupPlanned(plan, site.replicas(groups[0]!)[0]!.replaces ?? groups[0]!);
+  if (!isGroupPlanned(plan, member.replaces ?? member.group)) return false;
+  const edits = stage.steps
+    .filter(({ on }) => on === 'it')
+    .map((step) => effectsOf(step.do))
+    .filter(({ files, store }) => (files ?? store) !== undefined);
+  return !(member.runs === 'to' && edits.length > 0 && edits.every(({ release }) => release === 'to'));
+}
+
 /**
- * Marks as repeated each step that switches servers to the release that they already have, either because the release
- * does not change or because an included plan has switched them.
+ * Marks as repeated each step that switches servers to the release that they already have, because the release does not
+ * change, or an earlier window or an included plan has switched them. Such servers are left out of the other steps.
  */
 function withRepeatedUpgrades<S extends { readonly step: PlanStep; readonly selected: readonly SiteMember[] }>(
   steps: readonly S[],
@@ -65,10 +83,11 @@ function withRepeatedUpgrades<S extends { readonly step: PlanStep; readonly sele
   return steps.map((selectedStep) => {
     const { step, selected } = selectedStep;
     const release = selected.length > 0 ? (effectsOf(step.do).release ?? null) : null;
-    const isRepeated =
-      release !== null && (keepsRelease || selected.every((member) => releases.get(member) === release));
-    if (release !== null) for (const member of selected) releases.set(member, release);
-    return { ...selectedStep, isRepeated };
+    if (release === null) return { ...selectedStep, isRepeated: false };
+    const switched = selected.filter((member) => (releases.get(member) ?? member.runs) !== release);
+    for (const member of selected) releases.set(member, release);
+    if (keepsRelease || switched.length === 0) return { ...selectedStep, isRepeated: true };
+    return { ...selectedStep, selected: switched, isRepeated: false };
   });
 }
 
@@ -77,6 +96,8 @@ function factsOf(site: Site): ClusterFacts {
   const controllers = running.filter((member) => hostsController(member));
   const count = (role: SiteMember['role'], among: readonly SiteMember[]) =>
     among.filter((member) => member.role === role).length;
+  const isAboutToEmbed = (member: SiteMember) =>
+    !hostsController(member) && !controllers.some(({ address }) => address === member.controllerAddress);
   const replicas = (group: string): BrokerFacts[] =>
     site.replicas(group).map(({ name, prepared: { config } }) => brokerFacts(name, config));
   return {
@@ -86,7 +107,7 @@ function factsOf(site: Site): ClusterFacts {
     controllers: {
       apart: count('controller', controllers),
       within: count('namesrv', controllers),
-      joining: site.members.filter(({ joins, controllerAddress }) => joins && controllerAddress !== null).length,
+      joining: site.withControllerAddress.filter((member) => member.joins || isAboutToEmbed(member)).length,
     },
     groups: new Map(site.groups(false).map((group) => [group, replicas(group)])),
     joining: site.groups(true).flatMap(replicas),

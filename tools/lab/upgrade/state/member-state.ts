@@ -31,6 +31,8 @@ export interface MemberState extends SettingsAndTarget {
   readonly isChecked: boolean;
   /** True if a fault of the rehearsal has killed the process. The runbook has no command that does this. */
   readonly isKilled: boolean;
+  /** True if a step has stopped the server for good. */
+  readonly isRetired: boolean;
   /** True if the replica has caught up since its last start. */
   readonly isInSync: boolean;
   /**

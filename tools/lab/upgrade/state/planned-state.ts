@@ -2,7 +2,7 @@ import { lt } from 'semver';
 import { type Settings, isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../targets/target.ts';
 import type { Condition } from '../conditions/condition.ts';
-import type { UpgradePlan } from '../plan.ts';
+import { initialSide, type UpgradePlan } from '../plan.ts';
 import type { InitialMasters, GroupSendResponse } from '../script/script-step.ts';
 import { type Site, type SiteMember, hostsController } from '../site.ts';
 import { replicasNeeded, configuredBrokerRole } from '../script/synchronous-replication.ts';
@@ -44,10 +44,10 @@ export class PlannedState {
   readonly history = new StateHistory();
   readonly #groups = new Map<string, GroupState>();
 
-  constructor({ start }: UpgradePlan, site: Site, masters: InitialMasters) {
+  constructor(plan: UpgradePlan, site: Site, masters: InitialMasters) {
     const initial = (member: SiteMember): MemberState => {
       const { joins, settings = member.prepared.config } = member;
-      const setup = { settings, target: start[member.role] === 'from' && !joins ? site.from : site.to };
+      const setup = { settings, target: site[initialSide(plan, member)] };
       const mode = roleModeOf(settings);
       return {
         ...setup,
@@ -66,6 +66,7 @@ export class PlannedState {
         isAligned: false,
         isChecked: true,
         isKilled: false,
+        isRetired: false,
         isInSync: !joins,
         behindSince: null,
         hasConfBackup: false,

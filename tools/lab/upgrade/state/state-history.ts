@@ -26,6 +26,10 @@ export class StateHistory {
     return this.#versions.get(member)!.findLast((version) => version.number <= number)!.state;
   }
 
+  wasSwitched(member: SiteMember): boolean {
+    return this.#versions.get(member)!.some(({ state }) => state.isSwitched);
+  }
+
   around(number: number): StepStates {
     return {
       before: (member) => this.after(number - 1, member),

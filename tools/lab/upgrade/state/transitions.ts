@@ -43,7 +43,7 @@ export function becomesMasterOnStart(member: SiteMember, state: PlannedState): b
 function stop(member: SiteMember, { state, members, effects }: StepContext): void {
   const mode = state.modeOf(member);
   const wasOpen = member.group !== null && state.isOpen(member.group);
-  state.change(member, { process: null, isKilled: effects.kills === true });
+  state.change(member, { process: null, isKilled: effects.kills === true, isRetired: effects.retires === true });
   if (member.group === null) return;
   const { master, isRecorded } = state.group(member.group);
   if (master === member) state.changeGroup(member.group, { isInterrupted: wasOpen });
@@ -78,6 +78,7 @@ function start(member: SiteMember, { state, effects }: StepContext): void {
     process: { settings, target },
     isChecked: effects.fault === 'ends',
     isKilled: false,
+    isRetired: false,
     isInSync: isMaster,
     behindSince: null,
     hasTopics: true,

@@ -59,7 +59,7 @@ export const settingVerbs: VerbDefinitions<'set' | 'unset' | 'keep synchronous' 
     instruction: change,
   },
   restore: {
-    about: 'As a `rollback`, gives keys the values that they had before the first step.',
+    about: 'Gives keys the values that they had before the first step.',
     example: '{ restore: [brokerRole], on: replicas }',
     title: () => t`Revert the configuration of`,
     effects: { files: 'restores' },

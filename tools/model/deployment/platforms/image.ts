@@ -46,8 +46,10 @@ export function containerRelease(image: string, words: readonly string[], target
 
 const isProgram = (file: string) => /\/mq[a-z]+(\.sh|\.cmd)?$/.test(file);
 
+/** Also reads a folder such as /opt/mq/current-5.5.1, which is how a runbook names the new release's folder. */
 export function releaseOfFolder(file: string): string | null {
-  return /rocketmq-(?:all-)?(\d+\.\d+\.\d+)/.exec(file)?.[1] ?? null;
+  const named = /rocketmq-(?:all-)?(\d+\.\d+\.\d+)/.exec(file);
+  return (named ?? /[-/]([45]\.\d+\.\d+)(?:\/bin\/|\/?$)/.exec(file))?.[1] ?? null;
 }
 
 const names: readonly (readonly [Role, RegExp])[] = [

@@ -1,4 +1,4 @@
-import { t, translatedCount } from '../../../base/text/language.ts';
+import { t } from '../../../base/text/language.ts';
 import { type AcceptanceEntry, upgradeFindingPrefix } from '../../doctor/accepted.ts';
 
 /** A risk or an open decision of an upgrade, which the user can accept with an entry in the `--accept` file. */
@@ -6,13 +6,6 @@ export interface AcceptableRisk {
   /** The name that follows `upgrade/` in an `--accept` entry. Users' files contain it, so it must not change. */
   readonly name: string;
   readonly text: string;
-  /**
-   * The name of a collective entry that accepts this risk together with others. Switchlab suggests that entry instead
-   * of the risk's own.
-   */
-  readonly partOf?: string;
-  /** If true, Switchlab suggests an entry with the risk's own name, although the `partOf` entry accepts it too. */
-  readonly isGrave?: boolean;
   /**
    * The id of the known issue that is the same risk. That issue's entry accepts this risk too, and is the entry that
    * Switchlab suggests.
@@ -50,12 +43,11 @@ export function applyAcceptances(
 ): AcceptanceResult {
   const named = (name?: string) =>
     acceptances.find(({ finding }) => name !== undefined && finding === upgradeFindingPrefix + name);
-  const entryOf = ({ name, partOf, sameAs }: AcceptableRisk) => named(name) ?? named(partOf) ?? named(sameAs);
+  const entryOf = ({ name, sameAs }: AcceptableRisk) => named(name) ?? named(sameAs);
   const known = new Set(
-    [
-      ...[...points, ...existing].flatMap(({ name, partOf = name, sameAs = name }) => [name, partOf, sameAs]),
-      trialLossRiskName,
-    ].map((name) => upgradeFindingPrefix + name),
+    [...[...points, ...existing].flatMap(({ name, sameAs = name }) => [name, sameAs]), trialLossRiskName].map(
+      (name) => upgradeFindingPrefix + name,
+    ),
   );
   const open = points.filter((point) => entryOf(point) === undefined);
   const ofTrial: AcceptableRisk = {
@@ -64,17 +56,10 @@ export function applyAcceptances(
   };
   return {
     open: [...new Set(open.map(({ name }) => name))],
-    missing: [...new Set(open.map(({ name, partOf = name, isGrave, sameAs }) => sameAs ?? (isGrave ? name : partOf)))],
+    missing: [...new Set(open.map(({ name, sameAs }) => sameAs ?? name))],
     accepted: [...points, ...existing, ofTrial].flatMap((point) => {
       const entry = entryOf(point);
-      return entry === undefined
-        ? []
-        : {
-            name: point.name,
-            text: point.text,
-            partOf: named(point.name) ? undefined : point.partOf,
-            reason: entry.reason,
-          };
+      return entry === undefined ? [] : { name: point.name, text: point.text, reason: entry.reason };
     }),
     unused: acceptances.filter(({ finding }) => finding.startsWith(upgradeFindingPrefix) && !known.has(finding)),
     ofDoctor: acceptances.filter(({ finding }) => !finding.startsWith(upgradeFindingPrefix)),
@@ -83,15 +68,11 @@ export function applyAcceptances(
 }
 
 export function acceptedTexts({ accepted }: AcceptanceResult): string[] {
-  // Print one line for all risks that a collective entry accepts, because the runbook lists them individually anyway.
-  return [...Map.groupBy(accepted, ({ name, text, partOf }) => partOf ?? name + text).values()].map((same) => {
-    const [{ name, text, reason, partOf }] = same as [(typeof accepted)[number]];
-    const what =
-      partOf === undefined
-        ? text
-        : t`${translatedCount(same.length, 'known issue')} that this upgrade adds, which the runbook lists under "Verification".`;
-    return t`Accepted, ${upgradeFindingPrefix + (partOf ?? name)} (${reason}): ${what}`;
-  });
+  return [
+    ...new Set(
+      accepted.map(({ name, text, reason }) => t`Accepted, ${upgradeFindingPrefix + name} (${reason}): ${text}`),
+    ),
+  ];
 }
 
 export function acceptanceNotes(settlement: AcceptanceResult): string[] {

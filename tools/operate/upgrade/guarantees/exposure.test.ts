@@ -32,3 +32,13 @@ test('the runbook names every rare loss that the result counts', async () => {
     assert.deepEqual(unnamed, []);
   }
 });
+
+test('a DLedger group with SYNC_FLUSH is told that its mode ignores the key', async () => {
+  const peers = [0, 1, 2].map((i) => `n${i}-mq${i}:40911`).join(';');
+  const member = (i: number) =>
+    `brokerName=orders\nbrokerIP1=mq${i}\nnamesrvAddr=ns:9876\nflushDiskType=SYNC_FLUSH\nenableDLegerCommitLog=true\ndLegerGroup=orders\ndLegerPeers=${peers}\ndLegerSelfId=n${i}\n`;
+  const files = Object.fromEntries([0, 1, 2].map((i) => [`member-${i}.conf`, member(i)]));
+  const { printed } = await dryRunOf(files, { from: '4.9.7', to: '5.5.1', goal: 'new-release' });
+  assert.match(printed, /DLedger mode ignores flushDiskType, and the sends to orders do not wait/);
+  assert.doesNotMatch(printed, /\(ASYNC_FLUSH\)/);
+});

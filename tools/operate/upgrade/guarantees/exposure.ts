@@ -8,6 +8,7 @@ import { runsAtEnd } from '../plan/steps-on.ts';
 import type { UserFiles } from '../runbook/planned-deployments.ts';
 import type { AcceptanceResult } from './acceptance.ts';
 import { flushModeOf } from './guarantees.ts';
+import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 export interface KnownLossIssue {
   readonly id: string;
@@ -30,6 +31,8 @@ export interface DataLossExposure {
   readonly asynchronousGroups: readonly string[];
   /** The groups whose master acknowledges a message before it is on disk. */
   readonly unflushedGroups: readonly string[];
+  /** Those of `unflushedGroups` that are in DLedger mode, in which no setting changes that. */
+  readonly dledgerGroups?: readonly string[];
 }
 
 export function assessDataLossExposure(
@@ -66,6 +69,7 @@ export function assessDataLossExposure(
     knownLosses: isListed ? knownLosses : null,
     asynchronousGroups: asynchronous.map(({ name }) => name),
     unflushedGroups: unflushed.map(({ name }) => name),
+    dledgerGroups: unflushed.filter(({ replicas }) => roleModeOf(replicas[0]!) === 'dledger').map(({ name }) => name),
   };
 }
 
@@ -102,7 +106,9 @@ export function remainingRareLossTexts({ knownLosses }: DataLossExposure): strin
     .map(({ id, title }) => `${title} (${id})`);
 }
 
-function lossesBySettings({ asynchronousGroups, unflushedGroups }: DataLossExposure): string[] {
+function lossesBySettings(exposure: DataLossExposure): string[] {
+  const { asynchronousGroups, dledgerGroups = [] } = exposure;
+  const unflushedGroups = exposure.unflushedGroups.filter((group) => !dledgerGroups.includes(group));
   const sentences: string[] = [];
   if (asynchronousGroups.length > 0)
     sentences.push(
@@ -111,6 +117,10 @@ function lossesBySettings({ asynchronousGroups, unflushedGroups }: DataLossExpos
   if (unflushedGroups.length > 0)
     sentences.push(
       t`The last messages before a power loss, because the sends to ${groupsText(unflushedGroups)} do not wait for the disk (ASYNC_FLUSH).`,
+    );
+  if (dledgerGroups.length > 0)
+    sentences.push(
+      t`The last messages before a power loss, because DLedger mode ignores flushDiskType, and the sends to ${groupsText(dledgerGroups)} do not wait for the disk.`,
     );
   return sentences;
 }

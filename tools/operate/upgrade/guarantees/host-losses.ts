@@ -5,6 +5,7 @@ import {
   hostLossesOf,
   isSingleHostCluster,
 } from '../../../model/deployment/host-losses.ts';
+import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { failureDomainsText, hostLossEffectsText } from '../../doctor/analysis/loss-text.ts';
 import { finalDeploymentOf, type UserFiles } from '../runbook/planned-deployments.ts';
 
@@ -41,8 +42,28 @@ export function hostLossDecisions(files: UserFiles): string[] {
 
 /** Returns a note that says what stops working after the upgrade if a host or pod is lost. */
 export function hostLossNotes(files: UserFiles): string[] {
-  const losses = hostLossesOf(finalDeploymentOf(files));
+  const deployment = finalDeploymentOf(files);
+  const all = hostLossesOf(deployment);
+  const ambiguous = ambiguousHosts(deployment, all);
+  // More than its known servers may stop with a host that is not told apart from the others.
+  const isCertain = ({ domain, effects }: HostLoss) =>
+    !ambiguous.includes(domain.name) && (domain.kind !== 'host of' || effects.length > 0);
+  const losses = all.filter(isCertain);
   return losses.length === 0 ? [] : [t`After the upgrade: ${lossesText(losses)}`];
+}
+
+/** Returns a question if two names in the files may be one machine. */
+export function hostNameQuestions(files: UserFiles): string[] {
+  const deployment = finalDeploymentOf(files);
+  const ambiguous = ambiguousHosts(deployment, hostLossesOf(deployment));
+  if (ambiguous.length === 0) return [];
+  return [
+    t`Are these hosts different machines: ${ambiguous.join(', ')}? Your files do not show it, so the effect of losing one is unknown. Write each host the same way everywhere, or name the host of each broker's file with --host or --hosts-by-folder.`,
+  ];
+}
+
+function ambiguousHosts({ hosts }: Deployment, losses: readonly HostLoss[]): string[] {
+  return hosts.ambiguous(losses.flatMap(({ domain }) => (domain.kind === 'host' ? domain.name : [])));
 }
 
 function lossesText(losses: readonly HostLoss[]): string {

@@ -1,9 +1,7 @@
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
-import type { UpgradeInput } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
-import { isUpgraded } from '../plan/steps-on.ts';
 import { installationOf, launchOf } from '../platforms/launch.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { type GuaranteeDifference, guaranteeDifferences, guaranteesOf } from './guarantees.ts';
@@ -19,10 +17,8 @@ export interface PlannedGuaranteeChange extends GuaranteeDifference {
  * Compares the guarantees of every broker before and after a plan. A new group that replaces an old group is compared
  * with the old group.
  */
-export function plannedGuaranteeChanges(
-  files: PlannedFiles & Pick<UpgradeInput, 'from' | 'to'>,
-): PlannedGuaranteeChange[] {
-  const { members, script, serverOf, from, to } = files;
+export function plannedGuaranteeChanges(files: PlannedFiles): PlannedGuaranteeChange[] {
+  const { members, script, serverOf } = files;
   const groups = Map.groupBy(
     members.filter(({ group }) => group !== null),
     ({ group }) => group!,
@@ -33,9 +29,8 @@ export function plannedGuaranteeChanges(
 
     return { file, guarantees: guaranteesOf({ file, replicas, javaOptions: javaOptionsOf(server) }) };
   };
-  // Returns a member's target before the upgrade. `prepared.target` cannot be used for an upgraded member, because it
-  // is the new release after a rehearsal.
-  const firstTarget = (member: SiteMember) => (isUpgraded(script, member) ? from : member.prepared.target);
+  const firstTarget = (member: SiteMember) => script[0]?.states.before(member).target ?? member.prepared.target;
+  const lastTarget = (member: SiteMember) => script.at(-1)?.states.after(member).target ?? member.prepared.target;
   return [...groups].flatMap(([name, replicas]) => {
     const old = groups.get(replicas[0]!.replaces ?? name)!.filter(({ joins }) => !joins);
     const before = old.map(
@@ -44,10 +39,9 @@ export function plannedGuaranteeChanges(
     );
     if (before.length === 0) return [];
     return replicas.flatMap((member, i) => {
-      const target = member.joins || isUpgraded(script, member) ? to : member.prepared.target;
       const { file, guarantees } = stateOf(
         member,
-        target,
+        lastTarget(member),
         confLinesAfterPlan(script, member, serverOf(member)!.file),
         replicas.length,
       );

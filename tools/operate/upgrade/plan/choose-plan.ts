@@ -21,6 +21,7 @@ import {
 import { goalText, otherPlansText } from './goal-text.ts';
 import { alternativesAdvice } from './alternatives.ts';
 import { nameableServersOf } from './nameable-servers.ts';
+import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
 import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
 /** The plan or goal that the user requested. With neither, the plan is chosen from the files. */
@@ -33,6 +34,22 @@ export interface ChosenPlan {
   readonly plan: UpgradePlan;
   /** Lines that explain why this plan was chosen and list the alternatives. */
   readonly why: readonly string[];
+}
+
+/** The cluster is already as a plan would leave it. That is a result, and no mistake of the user. */
+export class NothingToDo extends Error {
+  readonly plan: UpgradePlan;
+
+  constructor(plan: UpgradePlan) {
+    super(`The plan ${plan.name} has nothing to do.`);
+    this.plan = plan;
+  }
+}
+
+/** The recommended plan upgrades the most servers, so only its being done means that the goal is reached. */
+function throwIfDone(fits: readonly PlanFit[]): void {
+  const done = fits.find(({ isDone, plan }) => isDone && plan.rank === 1);
+  if (done !== undefined) throw new NothingToDo(done.plan);
 }
 
 let harmless: readonly UpgradePlan[] | null = null;
@@ -53,7 +70,8 @@ function harmlessPlans(): readonly UpgradePlan[] {
 export function choosePlan({ plan: name, goal }: PlanRequest, upgrade: UpgradeInput): ChosenPlan {
   if (name !== undefined) {
     if (goal !== undefined) throw new SetupError('--plan and --goal cannot be used together.');
-    const { plan, reason } = planFitOf(readPlanForCluster(name, givenClusterOf(upgrade)), upgrade);
+    const { plan, reason, isDone } = planFitOf(readPlanForCluster(name, givenClusterOf(upgrade)), upgrade);
+    if (isDone) throw new NothingToDo(plan);
     if (reason !== null)
       throw new SetupError(
         [`The plan "${name}" does not fit: ${reason}`, ...alternativesAdvice(upgrade, planFor)].join('\n'),
@@ -70,6 +88,7 @@ export function choosePlan({ plan: name, goal }: PlanRequest, upgrade: UpgradeIn
   }
   if (ready.length > 0)
     throw new SetupError(`What do you want to rehearse? Add one of these goals to the command:\n\n${goalsText(open)}`);
+  if (open.length === 0) throwIfDone(fits.filter(({ plan }) => upgradedRoles(plan).has('broker')));
   throw new SetupError(noPlanText(upgrade, fits, open));
 }
 
@@ -108,6 +127,7 @@ function ofGoal(name: string, goals: ReadonlyMap<string, readonly PlanFit[]>, up
     const hint = near === undefined ? '' : ` Did you mean ${near}?`;
     throw new SetupError(`There is no goal "${name}".${hint} Goals: ${[...goals.keys()].sort().join(', ')}.`);
   }
+  if (!plans.some(fitsNow)) throwIfDone(plans);
   if (!plans.some(fitsNow))
     throw new SetupError(
       [
@@ -177,10 +197,10 @@ function reasonsText(fits: readonly PlanFit[]): string {
 }
 
 function givenClusterOf({ servers }: UpgradeInput): UserClusterSummary {
-  const broker = servers.find(({ role, joins }) => role === 'broker' && !joins);
+  const brokers = servers.filter(({ role, joins }) => role === 'broker' && !joins);
   const controllers = servers.filter(({ controllerAddress }) => controllerAddress !== null);
   return {
-    roles: roleModeOf(broker === undefined ? {} : settingsOfConfFile(broker.file)),
+    roles: new Map(brokers.map(({ group, file }) => [group!, roleModeOf(settingsOfConfFile(file))])),
     controllers: controllers.length === 0 ? 'none' : controllers.every(({ joins }) => joins) ? 'new' : 'given',
     servers: nameableServersOf(servers),
   };

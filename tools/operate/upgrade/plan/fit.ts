@@ -9,6 +9,7 @@ import {
   unmetRequirements,
   upgradedRoles,
 } from '../../../lab/upgrade/script/plan-requirements.ts';
+import { isInVersionRange } from '../../../lab/upgrade/script/release-ranges.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { type SiteMember } from '../../../lab/upgrade/site.ts';
 import {
@@ -18,6 +19,8 @@ import {
   whyAddedFilesDoNotFit,
 } from '../site/joining.ts';
 import type { DeployedServer } from '../site/server.ts';
+import { hasNothingToDo, remainingPlan, whyGroupsDoNotFit } from './difference.ts';
+import { whyControllersCannotBeEmbedded } from './embedded-controllers.ts';
 import type { PlannedFiles } from './new-files.ts';
 import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
@@ -29,15 +32,23 @@ export interface PlanFit {
   readonly reasons: readonly string[];
   /** If missing files are the only obstacle, a description of them and the option that passes them; otherwise null. */
   readonly needs: string | null;
+  /** True if the cluster is already as the plan would leave it. */
+  readonly isDone?: true;
 }
+
+const alreadyDone = 'it has nothing to do.';
 
 export interface UpgradeInput {
   readonly servers: readonly DeployedServer[];
   readonly from: Target;
   readonly to: Target;
+  /** The groups that `--group` names. */
+  readonly groups?: readonly string[] | undefined;
 }
 
-export function planFitOf(plan: UpgradePlan, { servers, from, to }: UpgradeInput): PlanFit {
+export function planFitOf(whole: UpgradePlan, upgrade: UpgradeInput): PlanFit {
+  const { servers, from, to } = upgrade;
+  const plan = remainingPlan(whole, upgrade);
   const facts = factsOf(servers, planAddsControllers(plan), from, to);
   const { apart, within, joining } = facts.controllers;
   const lacksControllers = plan.start.controller !== 'none' && apart + within + joining === 0;
@@ -48,12 +59,16 @@ export function planFitOf(plan: UpgradePlan, { servers, from, to }: UpgradeInput
   const misfits = [
     ...unmetRequirements(plan, lacksControllers ? supposed : facts),
     releaseMisfit(plan, from, to),
+    whyGroupsDoNotFit(plan, upgrade),
     whyAddedFilesDoNotFit(plan, servers),
     whyControllersCannotMove(plan, servers),
+    whyControllersCannotBeEmbedded(plan, servers),
   ].filter((reason) => reason !== null);
   const missing = lacksControllers
     ? `the controllers' configuration files: --controller <files>${plan.start.roles === 'elected' ? '' : ', or --controllers <hosts> to generate them'}`
     : describeMissingFiles(plan, servers);
+  if (isInVersionRange(to, plan.to) && hasNothingToDo(plan, upgrade))
+    return { plan, reason: alreadyDone, reasons: [alreadyDone], needs: null, isDone: true };
   const reasons = missing === null ? misfits : [...misfits, `it needs ${missing}`];
   return { plan, reason: reasons[0] ?? null, reasons, needs: misfits.length === 0 ? missing : null };
 }

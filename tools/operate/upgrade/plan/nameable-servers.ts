@@ -1,4 +1,3 @@
-import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import type { NameableServer } from '../../../lab/upgrade/format/server-names.ts';
 import type { StepSelector } from '../../../lab/upgrade/format/selectors.ts';
 import { addedStandaloneController, standaloneControllerName } from '../site/joining.ts';
@@ -13,8 +12,9 @@ export function nameableServersOf(servers: readonly DeployedServer[]): NameableS
     if (embedding.some((namesrv) => addedStandaloneController(namesrv, servers) === server)) return 'its controller';
     return server.joins ? 'joining controllers' : 'controllers';
   };
-  const hostsOf = ({ machine, address, file, joins }: DeployedServer) =>
-    joins ? [] : [...new Set([file.facts.host, machine, parseAddress(address).host].filter((host) => host !== null))];
+  const hostsOf = ({ machine, hostNames, file }: DeployedServer) => [
+    ...new Set([file.facts.host, machine, ...hostNames].filter((host) => host !== null)),
+  ];
   const given = servers.map((server) => ({
     name: server.name,
     kind: kindOf(server),

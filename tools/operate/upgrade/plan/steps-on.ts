@@ -21,6 +21,11 @@ export function isUpgraded(script: readonly ScriptStep[], member: SiteMember): b
   return stepsOnMember(script, member).some(({ states }) => states.after(member).isSwitched);
 }
 
+/** Like `isUpgraded`, but false if a later step downgrades the member. */
+export function endsUpgraded(script: readonly ScriptStep[], member: SiteMember): boolean {
+  return stepsOnMember(script, member).at(-1)?.states.after(member).isSwitched ?? false;
+}
+
 /** Whether a member runs after the last step. */
 export function runsAtEnd(script: readonly ScriptStep[], member: SiteMember): boolean {
   const last = script.at(-1);

@@ -3,7 +3,7 @@ import type { KeySpec } from '../../../../reference-impl/config/key-table.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { type Settings, isSettingTrue } from '../../../base/input/settings-file.ts';
 import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages.ts';
-import type { PlanStage, PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
+import { goesBack, type PlanStage, type PlanStep, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { perReplicaKeys, copySettingsForScenario } from '../../../lab/user-cluster/scenario-copy.ts';
 import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
@@ -94,7 +94,8 @@ function advisedSettings(
   );
   const entersMode = start.roles !== 'elected' && (start.groupsJoin || isSettingTrue(settings.enableControllerMode));
   const isUpgrade = from.rocketmq !== to.rocketmq && upgradedRoles(plan).has('broker');
-  if (to.rocketmq === null || !(entersMode || isUpgrade)) return { replication: {}, others: {} };
+  // The plan's own way back would not know of added settings.
+  if (to.rocketmq === null || !(entersMode || isUpgrade) || goesBack(plan)) return { replication: {}, others: {} };
   const given = new Deployment(
     servers.flatMap(({ hasFile, file }) => (hasFile ? file : [])),
     [],

@@ -95,8 +95,9 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
   const host = server.machine!;
   const { start } = launch;
   const old = installationOf(launch);
-  const newHome = old.home === null || context.joins ? old.home : newReleaseFolder(old.home, context.to);
-  const moved = old.home === null || context.joins ? null : withNewReleaseFolder(launch, old.home, newHome!);
+  const stays = context.joins || server.runs === 'to';
+  const newHome = old.home === null || stays ? old.home : (context.newHome ?? newReleaseFolder(old.home, context.to));
+  const moved = old.home === null || stays ? null : withNewReleaseFolder(launch, old.home, newHome!);
   const next = moved === null ? old : installationOf(moved);
   const sharers = moved === null ? [] : serversSharingEnvironmentFile(launch, moved, onHost(context.servers, host));
   const inUnit = sharers.length === 0 ? null : withHomeInUnit(launch, moved!, newHome!);

@@ -4,7 +4,8 @@ import type { DeployedServer } from '../site/server.ts';
 import type { SourceText, StartCommand } from '../../../model/deployment/platforms/workload.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { parseScriptCommands, isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
-import { environmentFiles, unitsIn } from './source-texts.ts';
+import { environmentFiles } from '../../../model/deployment/platforms/shell/environment-files.ts';
+import { unitsIn } from './source-texts.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { programInCommand } from '../../../model/deployment/platforms/program.ts';
 

@@ -129,6 +129,7 @@ export interface Platform extends PlatformOperations {
 export interface PlatformContext {
   readonly from: Target;
   readonly to: Target;
+  readonly newHome?: string | undefined;
   /** True if the server is new, and does not run until the plan starts it. */
   readonly joins: boolean;
   /** True if the plan switches the servers of this role to the new release. */

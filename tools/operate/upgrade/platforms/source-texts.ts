@@ -1,6 +1,7 @@
 import path from 'node:path';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { InputFiles } from '../../../model/deployment/read/input-files.ts';
+import { environmentFiles } from '../../../model/deployment/platforms/shell/environment-files.ts';
 import { isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
 
 /** The contents of the files that start servers, keyed by their paths as given. */
@@ -56,17 +57,4 @@ export function unitsIn(sources: SourceTexts, folder: string): readonly (readonl
     );
   }
   return units.get(sources)!.get(folder) ?? [];
-}
-
-/**
- * Returns a unit's `EnvironmentFile` paths, each with the places where a copy may be: next to the unit, or under a copy
- * of the root folder.
- */
-export function environmentFiles(unit: string, text: string): { pathOnHost: string; candidates: string[] }[] {
-  return [...text.matchAll(/^\s*EnvironmentFile\s*=\s*-?(\S+)/gm)].map(([, file]) => ({
-    pathOnHost: file!,
-    candidates: [path.basename(file!), `.${file}`, `../../..${file}`].map((candidate) =>
-      path.join(path.dirname(unit), candidate),
-    ),
-  }));
 }

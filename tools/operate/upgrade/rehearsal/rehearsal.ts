@@ -38,12 +38,15 @@ import { UpgradeRun } from '../../../lab/upgrade/upgrade-run.ts';
 import { auditNotes } from '../../../lab/run/notes.ts';
 import { type PlayedRehearsal, playRehearsal, type ScriptResult } from './play-rehearsal.ts';
 import { run } from '../../../lab/runner/run.ts';
+import { presentIssuesOf } from '../runbook/warnings/added-issues.ts';
 
 export interface RehearsalOptions {
   readonly servers: readonly DeployedServer[];
   readonly plan: UpgradePlan;
   readonly from: Target;
   readonly to: Target;
+  /** The folder of the new release on the user's hosts. Default: one beside the old folder. */
+  readonly newHome?: string | undefined;
   readonly profile: string;
   readonly seed: number;
   readonly stores: ReadonlyMap<DeployedServer, string>;
@@ -76,6 +79,8 @@ export interface RehearsalResult extends ScriptResult {
    * `evidence`.
    */
   readonly shownIssues?: readonly string[];
+  /** Those of `shownIssues` that the cluster has before the upgrade too. They do not stand in its way. */
+  readonly presentIssues?: readonly string[];
   /** The checks that the audit has left out, each with the reason. */
   readonly notChecked?: readonly string[];
 }
@@ -190,6 +195,7 @@ export class Rehearsal implements AsyncDisposable {
       failover: result.failover && { ...result.failover, disconnected },
       evidence: { ...evidence, violations },
       shownIssues: this.#shownIssues,
+      presentIssues: presentIssuesOf(this.files).filter((id) => this.#shownIssues.includes(id)),
       notChecked: [...this.#notChecked],
     };
   }

@@ -14,6 +14,7 @@ import { assessUpgrade } from './assessment.ts';
 import { suggestAcceptEntries } from '../guarantees/acceptance.ts';
 import { mistakeLines, obstacleLines, rehearsalCommandResult, stepLine } from './terminal/summary.ts';
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal/terminal.ts';
+import { NothingToDo } from '../plan/choose-plan.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { createScratchFolder } from '../../../lab/machine/ownership.ts';
 import { displayText } from '../runbook/pages/display-text.ts';
@@ -57,7 +58,7 @@ export interface RehearsalDialogue {
 }
 
 export interface RehearseOutcome {
-  readonly verdict: GoAheadConclusion;
+  readonly verdict: Pick<GoAheadConclusion, 'outcome'>;
   /** The JSON text that `--json` prints. */
   readonly json: string;
 }
@@ -71,7 +72,16 @@ export async function rehearse(
   dialogue: RehearsalDialogue,
   held: AsyncDisposableStack,
 ): Promise<RehearseOutcome> {
-  return await inLanguage(request.options.language ?? 'en', () => runRehearsal(request, dialogue, held));
+  return await inLanguage(request.options.language ?? 'en', () =>
+    runRehearsal(request, dialogue, held).catch((thrown: unknown) => {
+      if (!(thrown instanceof NothingToDo)) throw thrown;
+      dialogue.say(
+        t`Nothing to do: by your files, the servers already have the release and the mode of the plan ${thrown.plan.name}.`,
+      );
+      const fields = { plan: thrown.plan.name, outcome: 'passed', conclusion: 'nothing to do', steps: [] };
+      return { verdict: { outcome: 'passed' }, json: jsonOf(fields) };
+    }),
+  );
 }
 
 async function runRehearsal(
@@ -99,6 +109,7 @@ async function runRehearsal(
   say(
     `${options.dryRun ? t`This dry run starts nothing.` : t`The rehearsal runs on a local copy.`} ${t`Your hosts are not contacted.`}\n`,
   );
+  if (plan.groups?.length) say(`${t`The steps change only these groups: ${plan.groups.join(', ')}.`}\n`);
   if (resolved.earlierRun !== null) say(`${t`The earlier results are now in ${shown(resolved.earlierRun)}.`}\n`);
   detail(...introduction);
   // Download the releases first, because the command line of a process is known only once its release is downloaded.

@@ -36,6 +36,10 @@ import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
 import { resolveNamedTargets, resolveTargets } from '../../../lab/targets/resolve-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
+import { parseGroupOption } from '../plan/difference.ts';
+import { addEmbeddingStep, embedsController } from '../plan/embedded-controllers.ts';
+import { parseNewHome } from '../platforms/new-home.ts';
+import { withPresentReleases } from '../site/present-releases.ts';
 import { withNewImages } from '../platforms/images.ts';
 import { releaseQuestionsOf } from './notes/release-questions.ts';
 import { writeNewControllerFiles } from '../plan/new-controllers.ts';
@@ -48,6 +52,8 @@ export interface RehearseArguments {
   readonly plan?: string;
   readonly from?: string;
   readonly to?: string;
+  readonly group?: string[];
+  readonly newHome?: string;
   readonly namesrv?: string[];
   readonly controller?: string[];
   readonly broker?: string[];
@@ -117,7 +123,10 @@ export async function resolveRequest(
   const tools = given.filter(isToolsFile);
   const paths = given.filter((name) => !isToolsFile(name));
   const namesrvs = parseNamesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
-  const byRole = { namesrv: namesrvs.files, controller: options.controller, broker: options.broker };
+  // An added file that embeds a controller describes no further NameServer.
+  const embedding = filesIn(options.add ?? [], base).filter(embedsController);
+  const controller = [...(options.controller ?? []), ...embedding.map((file) => file.path)];
+  const byRole = { namesrv: namesrvs.files, controller, broker: options.broker };
   const sample = switchlabCommand(
     'rehearse',
     `${samplePath('production-4.9')} --from reference:old --goal nameservers`,
@@ -168,21 +177,22 @@ export async function resolveRequest(
     added.push(path.relative(base, newControllers));
   }
   const joining = {
-    files: filesOf(added, base),
+    files: new Set(filesIn(added, base).map((file) => file.path)),
     replaces: new Map((options.replaces ?? []).map((text) => assigned('--replaces', text))),
   };
   const read = readWith(added, from.rocketmq === null ? [] : [`broker=${from.rocketmq}`]);
   const { deployment } = read;
   throwIfAnyUnparsable(deployment.files.map(({ facts }) => facts));
-  const servers = withNewImages(
+  const found = withNewImages(
     readAsOneCluster(read, () => serversOf(deployment, joining, namesrvs.addresses, base, read.leftOut)),
     new Map((options.image ?? []).map((text) => assigned('--image', text))),
   );
-  const upgrade = { servers, from, to };
+  const servers = withPresentReleases(found, from, to);
+  const upgrade = { servers, from, to, groups: options.group && parseGroupOption(options.group, servers) };
   const { plan: written, why } = (namedTo === undefined ? chooseWithoutNewRelease : choosePlanFrom)(options, upgrade);
   const chosen = Object.fromEntries((options.configure ?? []).map((text) => assigned('--configure', text)));
   const isAccepted = (issue: string) => acceptances.some(({ finding }) => finding === upgradeFindingPrefix + issue);
-  const plan = addConfigureSteps(withAcceptedIssues(written, isAccepted), upgrade, chosen);
+  const plan = addEmbeddingStep(addConfigureSteps(withAcceptedIssues(written, isAccepted), upgrade, chosen), servers);
   const ownServer = ownServerNoticeOf(from, to, argv);
   if (!options.dryRun && ownServer !== null) assertRunnableOnOwnServer(running, plan, ownServer.command);
   const overrides = Object.fromEntries((options.set ?? []).map((text) => assigned('--set', text)));
@@ -205,6 +215,7 @@ export async function resolveRequest(
   const settings = {
     ...upgrade,
     plan,
+    newHome: parseNewHome(options.newHome, servers),
     profile,
     seed,
     wayBack,
@@ -282,10 +293,8 @@ function namedInputs(
   return [...named.map(resolveUserPath), ...[from ?? [], to ?? []].flat().flatMap(pathsOfTargets)];
 }
 
-function filesOf(paths: readonly string[], base: string): Set<string> {
-  if (paths.length === 0) return new Set();
-  const { deployment } = readDeployment({ base, paths });
-  return new Set(deployment.files.map((file) => file.path));
+function filesIn(paths: readonly string[], base: string): readonly ConfFile[] {
+  return paths.length === 0 ? [] : readDeployment({ base, paths }).deployment.files;
 }
 
 function storesOf(

@@ -21,7 +21,7 @@ import { backupInstructions, dataLossDangers, storeQuestions } from './warnings/
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
 import { storeChangeDangers } from '../plan/store-changes.ts';
 import { spareReplicaDecisions } from '../guarantees/spare-replicas.ts';
-import { isUpgraded, stepsOnMember } from '../plan/steps-on.ts';
+import { endsUpgraded, isUpgraded, stepsOnMember } from '../plan/steps-on.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { unprotectedProxyDangers } from './warnings/unprotected-proxies.ts';
 import { unknownPlaceholderDecisions } from './warnings/unknown-placeholders.ts';
@@ -39,8 +39,7 @@ import { leftoverChecks } from './checks/leftover-checks.ts';
 import { plannedFailoverMessages } from './warnings/planned-failovers.ts';
 import { type AcceptanceEntry, upgradeFindingPrefix } from '../../doctor/accepted.ts';
 import { type AcceptableRisk, applyAcceptances, type AcceptanceResult } from '../guarantees/acceptance.ts';
-import { hostLossDecisions } from '../guarantees/host-losses.ts';
-import { occursWithoutCoincidence } from '../../../model/known-issues/known-issue.ts';
+import { hostLossDecisions, hostNameQuestions } from '../guarantees/host-losses.ts';
 import { type DataLossExposure, assessDataLossExposure } from '../guarantees/exposure.ts';
 
 /** The parts of a runbook other than the numbered steps. */
@@ -88,7 +87,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const unread = members.flatMap((member) => platformOfMember(member)?.unread ?? []);
   const touched = members.flatMap((member) => {
     const platform = stepsOnMember(script, member).length === 0 ? null : platformOfMember(member);
-    return platform === null ? [] : [{ platform, isSwitched: isUpgraded(script, member) }];
+    return platform === null ? [] : [{ platform, isSwitched: endsUpgraded(script, member) }];
   });
   const tasks = touched.flatMap(({ platform, isSwitched }) =>
     platform.tasks(isSwitched).map(({ kind, parts }) => ({ kind, host: platform.host, parts })),
@@ -130,6 +129,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...ofFailovers.decisions,
     ...named('spare-replicas', spareReplicaDecisions(files)),
     ...named('host-loss', hostLossDecisions(files)),
+    ...named('host-names', hostNameQuestions(files)),
     ...once(touched.flatMap(({ platform }) => platform.questions)),
     ...busySlaveDecisions(files),
     ...unprovenSettingDecisions(files),
@@ -141,12 +141,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...named('not-rehearsed', unrehearsedCommands(script)),
     ...once(unread.flatMap(({ name, question }) => (name === undefined ? [] : { name, text: question }))),
   ];
-  const risks = issues.filter(needsAcceptance).map((issue) => ({
-    name: issue.id,
-    text: translated(issue.title),
-    partOf: `risks-of-${files.to.rocketmq}`,
-    isGrave: issue.harm === 'lost' && occursWithoutCoincidence(issue),
-  }));
+  const risks = issues.filter(needsAcceptance).map(({ id, title }) => ({ name: id, text: translated(title) }));
   const remaining = finalIssuesOf(files);
   const existing = [...new Set([...remaining, ...auditedIssuesOf(files)])]
     .filter(({ id }) => risks.every(({ name }) => name !== id) && decisions.every(({ name }) => name !== id))
@@ -155,7 +150,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   return {
     mistakes: warningsOf(script).map(warningText),
     risks: riskTexts(
-      issues.filter(({ id }) => settlement.open.includes(id)),
+      issues.filter((issue) => needsAcceptance(issue) && settlement.open.includes(issue.id)),
       files.to.rocketmq,
     ),
     dangers: [

@@ -1,11 +1,11 @@
 import type { Target } from '../../../lab/targets/target.ts';
-import type { SiteMember } from '../../../lab/upgrade/site.ts';
+import { groupsOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import type { UpgradeInput } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
-import { isUpgraded, runsAtEnd } from '../plan/steps-on.ts';
+import { endsUpgraded, runsAtEnd } from '../plan/steps-on.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
 import { namesrvKeys } from '../../../lab/upgrade/run/move-controller.ts';
 
@@ -37,7 +37,7 @@ export function deploymentsBeforeAndAfter(files: UserFiles): Record<'before' | '
   );
   const after = remaining.map(({ file, member }) => {
     const pairs = confLinesAfterPlan(script, member, file);
-    if (!member.joins && !isUpgraded(script, member)) return asReadByRelease(file, begins(member), pairs);
+    if (!member.joins && !endsUpgraded(script, member)) return asReadByRelease(file, begins(member), pairs);
     return asReadByRelease(file, to, pairs, member.joins || isReleaseAssumed(from) ? null : from.rocketmq);
   });
   // Use the original workloads, because the file of a single container does not have the replica count.
@@ -82,7 +82,11 @@ function movedControllerFiles({ members, script, serverOf, to }: UserFiles): Con
  */
 export function deploymentsForIssueComparison(files: UserFiles): Record<'before' | 'after', Deployment> {
   const { members, serverOf, proxies = [] } = files;
-  const { before, after } = deploymentsBeforeAndAfter(files);
+  const changed = new Set(groupsOf(files.script.flatMap((step) => step.members)));
+  // A group that has already moved would make every issue of the new release seem an old one.
+  const isCompared = ({ group, runs }: SiteMember) =>
+    group === null || runs !== 'to' || changed.has(group) || changed.size === 0;
+  const { before, after } = deploymentsBeforeAndAfter({ ...files, members: members.filter(isCompared) });
   const joining = new Set(members.flatMap((member) => (member.joins ? (serverOf(member)?.file.path ?? []) : [])));
   return {
     before: before.with([...before.files.filter(({ path }) => !joining.has(path)), ...proxies]),

@@ -169,7 +169,7 @@ test('the conclusion and the two answers are the boldest lines of a dry run, and
   const page = renderRunbookHtml({ ...runbook, advice: 'Use another release.' });
   assert.match(
     page.match(/(?<=class="verdict">).*/g)!.join('\n'),
-    /^Not ready yet.*\nDoes this procedure.*\nWhat can [^\n]*$/,
+    /^The plan is sound.*\nDoes this procedure.*\nWhat can [^\n]*$/,
   );
   assert.match(page, /<li>broker-a: writes stop at step 9 and resume at step 19\./);
   assert.match(page, /<pre><small>JAVA_HOME=[^<]*\/bin\/<\/small><b>mqadmin clusterList /);

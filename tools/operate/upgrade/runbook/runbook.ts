@@ -15,6 +15,7 @@ import type { Target } from '../../../lab/targets/target.ts';
 import type { UpgradeInput } from '../plan/fit.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
+import { buildHostTable } from './pages/host-table.ts';
 import { buildOverviewTable } from './pages/overview.ts';
 import { groupsOf } from '../../../lab/upgrade/site.ts';
 import { type ProcedureAnswer, procedureAnswerOf } from '../rehearsal/result/answers.ts';
@@ -46,6 +47,8 @@ export interface Runbook extends Omit<UpgradeAssessment, 'settlement'> {
 
   /** The overview table of what the upgrade changes. Its first row has the headings. */
   readonly overview: readonly (readonly string[])[];
+  /** The table of hosts and their servers. Its first row has the headings. */
+  readonly hosts?: readonly (readonly string[])[];
   readonly steps: readonly RunbookStep[];
 }
 
@@ -100,6 +103,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
       from: releaseOf(files.from),
       to: releaseOf(files.to),
     }),
+    hosts: buildHostTable(files),
     hasOneGroup: groupsOf(files.members).length === 1,
     stopsAllGroups: areAllGroupsDownAtOnce(outages, groupsOf(files.members).length),
     steps: runbookStepsOf(files, masters, rehearsed?.steps ?? []),

@@ -8,7 +8,7 @@ import { keyChanges } from '../../../lab/upgrade/instructions/key-changes.ts';
 import { roles } from '../../../lab/settings/role.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
-import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
+import { initialSide, type UpgradePlan } from '../../../lab/upgrade/plan.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { RehearsalResult } from '../rehearsal/rehearsal.ts';
@@ -222,7 +222,7 @@ export function buildStepsFile(
       group: member.group,
       address: member.labels.address ?? member.address,
       runs: !member.joins,
-      release: (plan.start[member.role] === 'from' && !member.joins ? from : to).rocketmq,
+      release: { from, to }[initialSide(plan, member)].rocketmq,
     })),
     ...(controllers && { controllers: controllers.split(';') }),
     steps: script.map((step) => {

@@ -1,5 +1,5 @@
 import { isSettingTrue } from '../../../base/input/settings-file.ts';
-import { parseAddress, normalizedHost } from '../../../model/deployment/host.ts';
+import { normalizedHost } from '../../../model/deployment/host.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { DeployedServer } from './server.ts';
@@ -118,8 +118,9 @@ export function namesrvsForControllers(servers: readonly DeployedServer[]): Map<
   return homes;
 }
 
-function hostOf({ address }: DeployedServer): string {
-  return normalizedHost(parseAddress(address).host);
+/** One name for all servers of a host. */
+export function hostOf({ hostNames }: DeployedServer): string {
+  return normalizedHost(hostNames[0]!);
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Role } from '../../../lab/settings/role.ts';
 import type { ServerContainer } from '../platforms/containers.ts';
 import type { ServerIdentity } from '../../../model/cluster/server.ts';
 import type { SourceTexts } from '../platforms/source-texts.ts';
+import type { UpgradeSide } from '../../../lab/upgrade/plan.ts';
 
 export interface DeployedServer extends ServerIdentity {
   readonly file: ConfFile;
@@ -33,8 +34,12 @@ export interface DeployedServer extends ServerIdentity {
    * wherever `kubectl` is.
    */
   readonly machine: string | null;
+  /** The host of `address`, with its other names. */
+  readonly hostNames: readonly string[];
   /** True if the user passed this server as one that the plan adds. */
   readonly joins: boolean;
+  /** Which release of the upgrade the server runs now, if its files show that. */
+  readonly runs?: UpgradeSide;
   /** For a broker of an added group, the group that it replaces; otherwise null. */
   readonly replaces: string | null;
 }

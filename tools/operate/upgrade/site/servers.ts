@@ -66,6 +66,7 @@ export function serversOf(
   const machines = machinesOf(containerOf);
   const names = namesOf(files, containerOf, machines);
   const hostOf = (file: ConfFile) => file.given('brokerIP1')?.value.trim() ?? deployment.hostOf(file);
+  const machineAt = ({ address }: Placement) => given.hosts.machineOf(parseAddress(address).host);
   const sources = readSourceTexts(given, base);
   const server = (file: ConfFile, placement: Placement, hasFile = true): DeployedServer => ({
     file,
@@ -75,7 +76,8 @@ export function serversOf(
     name: names.get(file) ?? containerOf.get(file)?.name ?? nameOfAddress(placement),
     isHostKnown: placement.role !== 'broker' || hostOf(file) !== null,
     ...placement,
-    machine: containerOf.has(file) ? (machines.get(file) ?? null) : parseAddress(placement.address).host,
+    machine: containerOf.has(file) ? (machines.get(file) ?? null) : machineAt(placement).address,
+    hostNames: machineAt(placement).names,
     joins: joins(file),
     replaces: placement.group === null || !joins(file) ? null : groupReplacedBy(placement.group, running, joining),
   });

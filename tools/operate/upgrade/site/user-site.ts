@@ -9,12 +9,13 @@ import type { Profile } from '../../../lab/settings/profile.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { createTimeline } from '../../../lab/run/timeline.ts';
-import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
+import { initialSide, type UpgradePlan } from '../../../lab/upgrade/plan.ts';
 import { standaloneControllerOf, namesrvWithControllerKeys } from '../../../lab/upgrade/run/move-controller.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { settingChangesInCopy, type SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import { withoutAccessControl, type SiteAccess } from './access/site-access.ts';
+import { namesrvsOfNewControllers } from '../plan/embedded-controllers.ts';
 import { settingsOfConfFile } from '../plan/fit.ts';
 import {
   namesrvsForControllers,
@@ -43,6 +44,7 @@ export interface UserSiteOptions {
   readonly plan: UpgradePlan;
   readonly from: Target;
   readonly to: Target;
+  readonly newHome?: string | undefined;
   readonly profile: Profile;
   /** The folder in which the home folders of the processes are created. */
   readonly folder: string;
@@ -101,11 +103,13 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
     to,
     joins: joins(server),
     servers,
+    newHome: options.newHome,
     ...restartPatternOf(plan, server.role),
   }));
+  const embedded = namesrvsOfNewControllers(servers);
   const memberOf = (server: DeployedServer): SiteMember => {
     const home = path.join(folder, server.name);
-    const begins = plan.start[server.role] === 'from' && !server.joins ? from : to;
+    const begins = options[initialSide(plan, server)];
     if (!begins.support.abilities.has(server.role))
       throw new SetupError(
         `${begins.name} has no ${server.role} here: ${begins.support.whyNot ?? 'its file names none.'}`,
@@ -119,7 +123,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       freePort,
       overrides,
     });
-    const shared = plan.start.controllersMove ? sharedFolder(server, storeFolder) : {};
+    const shared = plan.start.controllersMove || embedded.has(server) ? sharedFolder(server, storeFolder) : {};
     const entry = access.of(server);
     const config = { ...rewritten, ...shared, ...entry.config };
     const controllerAddress = server.controllerAddress === null ? null : at(server.controllerAddress);
@@ -152,6 +156,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       group: server.group,
       replaces: server.replaces,
       joins: joins(server),
+      runs: server.runs,
       address: at(address),
       controllerAddress,
       storeFolder,
@@ -174,6 +179,10 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
     };
   };
   const byServer = new Map(servers.map((server) => [server, memberOf(server)]));
+  for (const [controller, namesrv] of embedded) {
+    byServer.set(namesrv, namesrvWithControllerKeys(byServer.get(controller)!, byServer.get(namesrv)!));
+    byServer.delete(controller);
+  }
   const apart = plan.start.controllersMove ? prepareControllerMoves(byServer) : [];
   const clusterName = servers.find(({ role }) => role === 'broker')!.file.text('brokerClusterName');
   const cluster = resources.use(Cluster.empty(timeline, options.profile, { account: access.account, tls: tls.client }));

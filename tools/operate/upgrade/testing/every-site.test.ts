@@ -5,19 +5,23 @@ import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { RehearseArguments } from '../rehearsal/request.ts';
 import { dryRun, dryRunOf, outputsWith } from './dry-run.fixture.ts';
+import { embeddedControllers } from './windows.fixture.ts';
 
 const elected = { from: 'reference:new', goal: 'restart' };
 
 /** The `rehearse` options for each site. A site that is not listed gets a rolling restart. */
 const asked: Readonly<Record<string, Partial<RehearseArguments>>> = {
   'configs/samples/production-4.9': { goal: 'new-release' },
+  'configs/samples/systemd-4.9': { add: [embeddedControllers] },
   'golden/acl/samples/acl1-4.9.7': { goal: 'access-control' },
 };
 
 const inProject = (pattern: string) => globSync(pattern, { cwd: projectRoot }).toSorted();
 const sites = [
   inProject('configs/samples/*.conf'),
-  ...[...inProject('configs/samples/*/'), ...inProject('golden/*/samples/*/')].map((folder) => [folder]),
+  ...[...inProject('configs/samples/*/'), ...inProject('golden/*/samples/*/')]
+    .filter((folder) => !embeddedControllers.endsWith(folder))
+    .map((folder) => [folder]),
 ];
 
 test('the samples and golden sites are found', () => {

@@ -5,7 +5,8 @@ import { readContainers } from '../docker/container-found.ts';
 import { containersFromDockerRun } from '../docker/docker-run.ts';
 import type { SourceReader, FileAccess } from '../reader.ts';
 import { hasUnresolvedSettings, parseSettingsFromLines, type WrittenFile, writtenFiles } from './shell-files.ts';
-import { parseScriptCommands } from './script-text.ts';
+import { withEnvironmentFiles } from './environment-files.ts';
+import { isSystemdUnit, parseScriptCommands } from './script-text.ts';
 import { expandNestedCommands, isDistributionScript } from './commands.ts';
 import { reportUnanalyzedCommands } from './unfollowed.ts';
 import { findDirectServerStarts } from './starts.ts';
@@ -33,7 +34,10 @@ function readScript(
   scripts: ReadonlySet<string>,
   around: FileAccess,
 ): ReaderResult {
-  const commands = parseScriptCommands(script, text);
+  const commands = parseScriptCommands(
+    script,
+    isSystemdUnit(script) ? withEnvironmentFiles(script, text, around) : text,
+  );
   const written = writtenFiles(commands);
   const taken = new Set<WrittenFile>();
   const run = attachWrittenFiles(containersFromDockerRun(commands, script, around), '.', written, taken);

@@ -1,18 +1,16 @@
 import { t } from '../../../../base/text/language.ts';
-import type { UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
-import { releaseOfFolder, releaseOfImage } from '../../../../model/deployment/platforms/image.ts';
+import { initialSide, type UpgradePlan } from '../../../../lab/upgrade/plan.ts';
 import type { UpgradeInput } from '../../plan/fit.ts';
-import { workloadImage } from '../../platforms/images.ts';
+import { releaseInFiles } from '../../site/present-releases.ts';
 import { isReleaseAssumed } from '../../site/running-release.ts';
-import type { DeployedServer } from '../../site/server.ts';
 
 const namedMost = 5;
 
 /** Returns the open decisions about releases that the user did not name, or that the files contradict. */
-export function releaseQuestionsOf({ start }: UpgradePlan, { servers, from, to }: UpgradeInput): string[] {
+export function releaseQuestionsOf(plan: UpgradePlan, { servers, from, to }: UpgradeInput): string[] {
   const others = servers.flatMap((server) => {
     const inFiles = releaseInFiles(server);
-    const expected = (start[server.role] === 'from' ? from : to).rocketmq;
+    const expected = { from, to }[initialSide(plan, server)].rocketmq;
     return server.joins || inFiles === null || expected === null || inFiles === expected
       ? []
       : [t`${server.name} runs ${inFiles}, not ${expected}`];
@@ -27,9 +25,4 @@ export function releaseQuestionsOf({ start }: UpgradePlan, { servers, from, to }
       from.rocketmq !== to.rocketmq &&
       t`Which release do you upgrade to? --to names no Apache release, so the steps are written for ${to.rocketmq}. Rehearse again with --to RELEASE.`,
   ].filter((question) => question !== false);
-}
-
-function releaseInFiles({ container, file: { facts } }: DeployedServer): string | null {
-  if (container !== null) return releaseOfImage(workloadImage(container.workload));
-  return releaseOfFolder(facts.start?.program ?? '') ?? releaseOfFolder(facts.start?.home?.value ?? '');
 }

@@ -90,9 +90,9 @@ test('the offered entries settle the decisions and risks, each only its own, and
     all.printed,
     /you go ahead:\n- Rehearse all steps on Apache RocketMQ\.\nDoes this procedure work.*\nNothing was rehearsed/,
   );
-  assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/risks-of-5\.5\.1 \(ticket 7\)/);
+  assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/lone-master-acknowledges \(ticket 7\)/);
   const accepting = await rehearsedWith(
-    ['idle-failover-mixes-epochs', 'risks-of-5.3.3'].map((name) => `- { finding: upgrade/${name}, reason: ticket 8 }`),
+    ['idle-failover-mixes-epochs'].map((name) => `- { finding: upgrade/${name}, reason: ticket 8 }`),
   );
   assert.match(accepting.printed, /Accepted, upgrade\/idle-failover-mixes-epochs \(ticket 8\)/);
   assert.deepEqual(offerIn(accepting), offered);

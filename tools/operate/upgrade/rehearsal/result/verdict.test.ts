@@ -279,6 +279,7 @@ test('a violation that a known issue explains is named, and is no pass', () => {
   const result = { ...whole, shownIssues: ['slaves-recreate-all-topics'] };
   assert.equal(rehearsalOutcomeOf(result), 'deviates');
   assert.equal(rehearsalOutcomeOf(result, result.shownIssues), 'passed');
+  assert.equal(rehearsalOutcomeOf({ ...result, presentIssues: result.shownIssues }), 'passed');
   assert.match(rehearsalVerdictOf(result).summary.at(-1)!, /known issue slaves-recreate-all-topics/);
 });
 

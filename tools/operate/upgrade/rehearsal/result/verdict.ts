@@ -78,7 +78,7 @@ function unacceptedViolations({ failover, evidence }: RehearsalResult, accepted:
  * @param accepted the names of the risks that the operator has accepted
  */
 export function rehearsalOutcomeOf(result: RehearsalResult, accepted: readonly string[] = []): RehearsalOutcome {
-  const { run, failover, shownIssues = [] } = result;
+  const { run, failover } = result;
   // If the user stopped the rehearsal, judge it as if it had completed. Stopping is not a failure, even during a write
   // outage, but a loss up to that point is.
   const judged =
@@ -88,11 +88,15 @@ export function rehearsalOutcomeOf(result: RehearsalResult, accepted: readonly s
   const { groups: frozen = [], elections = [], disconnected = [] } = failover ?? {};
   const trials = [...frozen, ...disconnected.filter((trial) => !areTrialIssuesAccepted(trial, accepted))];
   if (trials.some(({ lost }) => (lost ?? 0) > 0) && !accepted.includes(trialLossRiskName)) return 'lossy';
-  if (shownIssues.some((id) => !accepted.includes(id))) return 'deviates';
+  if (addedShownIssues(result).some((id) => !accepted.includes(id))) return 'deviates';
   // Expect writes to resume only in the trials that elect a new master. The trial with frozen slaves elects none.
   const replaced = [...elections, ...disconnected.filter((trial) => trial.lost !== null)];
   if (replaced.some(({ stoppedMs }) => stoppedMs === null)) return 'stalled';
   return (result.evidence?.unproved ?? []).length + unfinishedParts(result).length > 0 ? 'unfinished' : 'passed';
+}
+
+function addedShownIssues({ shownIssues = [], presentIssues = [] }: RehearsalResult): string[] {
+  return shownIssues.filter((id) => !presentIssues.includes(id));
 }
 
 /** Whether every step was run, the rollback was run if one is possible, and all required checks had evidence. */
@@ -104,7 +108,7 @@ export function isProcedureComplete({ script, run, wayBack, evidence }: Rehearsa
 /** Returns the names with which `--accept` can accept the risks that the rehearsal has demonstrated. */
 export function risksShownByRehearsal(result: RehearsalResult, outcome: RehearsalOutcome): string[] {
   const ofTrials = (result.failover?.disconnected ?? []).flatMap(issuesShownBy);
-  return [...ofTrials, ...(result.shownIssues ?? []), ...(outcome === 'lossy' ? [trialLossRiskName] : [])];
+  return [...ofTrials, ...addedShownIssues(result), ...(outcome === 'lossy' ? [trialLossRiskName] : [])];
 }
 
 /** Describes the parts of a rehearsal that have no result, each with the command-line option that may be the cause. */

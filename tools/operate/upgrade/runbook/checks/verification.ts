@@ -5,7 +5,7 @@ import { operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { UpgradeInput } from '../../plan/fit.ts';
 import { hasInternalName } from '../../platforms/containers.ts';
 import { isSettingTrue } from '../../../../base/input/settings-file.ts';
-import { isUpgraded, stepsOnMember, runsAtEnd } from '../../plan/steps-on.ts';
+import { endsUpgraded, stepsOnMember, runsAtEnd } from '../../plan/steps-on.ts';
 import { switchlabCommandPrefix } from '../../../../base/text/own-command.ts';
 import type { TaskSection } from '../../platforms/platform.ts';
 import { isConfiguredMaster } from '../../../../lab/cluster/cluster-server.ts';
@@ -65,7 +65,7 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
 function failoverOf(master: SiteMember, script: PlannedFiles['script'], choice: string): Instruction {
   const { name, address, controller = '' } = master.labels;
   const operations = operationsOf(master);
-  const state = { isSwitched: isUpgraded(script, master), isWholeGroup: false };
+  const state = { isSwitched: endsUpgraded(script, master), isWholeGroup: false };
   const ask = {
     ...operations.mqadmin(['getSyncStateSet', '-a', controller, '-b', master.group!], state.isSwitched),
     readOnly: true,

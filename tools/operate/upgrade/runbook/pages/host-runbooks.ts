@@ -54,6 +54,7 @@ export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runboo
     const steps = indexes.map((i, n) => stepOfHost(all, host, indexes[n - 1] ?? -1, i, indexes[n + 1] ?? all.length));
     const ofHost = {
       title: `${runbook.title}: ${host}`,
+      hosts: [],
       preparation: preparation(host),
       verification: verification(host),
       beforeRollback: beforeRollback(host),

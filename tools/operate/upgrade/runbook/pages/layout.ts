@@ -54,6 +54,7 @@ export function windowLayoutOf(runbook: Runbook, beforeRollback: readonly Runboo
 
 function beforeWindow(runbook: Runbook): RunbookBlock[] {
   return [
+    ...(runbook.hosts?.length ? [{ kind: 'table', rows: runbook.hosts } as const] : []),
     { kind: 'table', rows: runbook.overview },
     ...chapterBlocks('verdict', t`Verdict`, verdict(runbook)),
     ...chapterBlocks('open', t`Open decisions`, list(runbook.decisions)),

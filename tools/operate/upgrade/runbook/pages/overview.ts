@@ -1,6 +1,7 @@
 // Builds the overview table that begins a runbook and ends a rehearsal's output. It has one row for each repetition of
 // a stage, such as one for each server.
 
+import { isSettingTrue } from '../../../../base/input/settings-file.ts';
 import { groupConsecutive } from '../../../../base/runs.ts';
 import { t, translatedCount } from '../../../../base/text/language.ts';
 import { secondsText } from '../../../../base/text/units.ts';
@@ -64,19 +65,27 @@ function serversText(steps: readonly ScriptStep[], { masters }: OverviewInput): 
     .join(', ');
 }
 
-function changeText(steps: readonly ScriptStep[], { to }: OverviewInput): string {
+/** A server has topics, or their empty table, from its first start on. */
+function addsServer({ effects, members: [first], states }: ScriptStep): boolean {
+  return effects.process === 'starts' && first!.joins && !states.before(first!).hasTopics;
+}
+
+function changeText(steps: readonly ScriptStep[], { from, to }: OverviewInput): string {
   const effects = steps.map((step) => step.effects);
   const keys = new Set(effects.flatMap(changedKeys));
   const stops = effects.some(({ process }) => process === 'stops');
   const starts = effects.some(({ process }) => process === 'starts');
   const changes = [
-    steps.some((step) => step.effects.process === 'starts' && step.members[0]!.joins) && t`added`,
-    effects.some(({ release }) => release !== undefined) && to,
+    steps.some(addsServer) && t`added`,
+    effects.some(({ release }) => release === 'to') && to,
     steps.some((step) => brokersEnteringControllerMode(step).length > 0) && t`controller mode`,
+    effects.some(({ setKeys }) => isSettingTrue(setKeys?.enableControllerInNamesrv)) && t`embedded controller`,
+    effects.some(({ release }) => release === 'from') && t`back to ${from}`,
     keys.size > 0 && translatedCount(keys.size, 'setting'),
     effects.some(({ store }) => store === 'empties' || store === 'converts') && t`new store`,
   ].filter((text) => text !== false);
   if (changes.length > 0) return changes.join(', ');
+  if (effects.some(({ retires }) => retires)) return t`retired`;
   if (stops) return starts ? t`restarted` : t`stopped`;
   return distinctByJson(steps.map(({ action }) => actionText(action))).join(', ');
 }

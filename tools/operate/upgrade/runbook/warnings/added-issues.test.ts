@@ -47,7 +47,10 @@ test('a move into controller mode is warned of the losses of either release', as
     (await dryRunOf(fixed, { from: '4.9.7', to, goal: 'controller-mode' })).printed;
   const older = await printedFor('5.3.3');
   const newer = await printedFor('5.5.1');
-  assert.match(older, /^- This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
+  assert.match(
+    older,
+    /^- Known issues that lose messages under rare conditions: \d+, of which this upgrade adds [1-9]/m,
+  );
   assert.match(older, /\+timerEnableRetryUntilSuccess=true/);
   assert.deepEqual(older.match(/(?<=^- This upgrade adds a way to lose messages on 5\.3\.3, )[^.]*/gm), [
     'when a master is replaced',
@@ -63,7 +66,7 @@ test('the runbook lists every loss that its verdict counts, and the outages that
   const listed = /### Known issues that this upgrade adds\n((?:- .*\n)+)/.exec(String(written.get('findings.md')))![1]!;
   const losses = knownIssues().filter(({ harm, title }) => harm === 'lost' && listed.includes(title.slice(0, -1)));
   const rare = losses.filter(({ trigger }) => trigger === undefined);
-  assert.match(page, new RegExp(`This upgrade adds ${rare.length} ways to lose messages`));
+  assert.match(page, new RegExp(`of which this upgrade adds ${rare.length}\\.`));
   assert.match(listed, /^- As soon as one topic has a message type/);
   assert.match(listed, /Avoid attributes such as message\.type/);
   assert.match(page, /or accept the risk\. With three replicas/);

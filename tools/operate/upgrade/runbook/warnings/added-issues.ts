@@ -1,4 +1,4 @@
-import { t, translated, translatedCount } from '../../../../base/text/language.ts';
+import { t, translated } from '../../../../base/text/language.ts';
 import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
 import { inheritedRelease } from '../../../../lab/targets/target.ts';
 import {
@@ -21,20 +21,28 @@ export function addedIssuesOf(files: UserFiles): readonly KnownIssue[] {
   return hazardChangesOf(applicableIssuesOf(before), applicableIssuesOf(after)).added;
 }
 
-/**
- * Whether an issue that the upgrade adds must be accepted with `--accept` first. An issue that always occurs is
- * reported as an error by the doctor instead.
- */
-export const needsAcceptance = (issue: KnownIssue): boolean =>
-  issue.harm === 'lost' || (harmsWithoutCoincidence(issue) && issue.always !== true);
+/** The issues that can affect the cluster before the upgrade. A check that one of them fails is no worse for the upgrade. */
+export function presentIssuesOf(files: UserFiles): string[] {
+  if (files.from.rocketmq === null) return [];
+  return applicableIssuesOf(deploymentsForIssueComparison(files).before).map(({ issue }) => issue.id);
+}
 
 /**
- * Returns a description, with its workaround, of each issue that must be accepted, and of each issue that causes an
+ * Whether an issue that the upgrade adds must be accepted with `--accept` first. One that needs a coincidence is only
+ * listed. One that always occurs, and loses nothing, is reported as an error by the doctor instead.
+ */
+export const needsAcceptance = (issue: KnownIssue): boolean =>
+  harmsWithoutCoincidence(issue) && (issue.harm === 'lost' || issue.always !== true);
+
+/**
+ * Returns a description, with its workaround, of each issue that loses messages or must be accepted, and of each issue that causes an
  * outage which an operator can avoid or end.
  */
 export function addedIssueTexts(issues: readonly KnownIssue[]): string[] {
   return issues
-    .filter((issue) => needsAcceptance(issue) || (issue.harm === 'stopped' && issue.avoid !== null))
+    .filter(
+      (issue) => issue.harm === 'lost' || needsAcceptance(issue) || (issue.harm === 'stopped' && issue.avoid !== null),
+    )
     .map(withWorkaround);
 }
 
@@ -46,24 +54,12 @@ const withWorkaround = (issue: KnownIssue) =>
  * not rule them out.
  */
 export function riskTexts(risks: readonly KnownIssue[], rocketmq: string | null): string[] {
-  const others = risks.filter(({ harm }) => harm !== 'lost');
-  return [
-    ...lossTexts(risks, rocketmq),
-    ...others.map((issue) => t`This upgrade adds a known issue of ${rocketmq}. ${withWorkaround(issue)}`),
-  ];
-}
-
-function lossTexts(issues: readonly KnownIssue[], rocketmq: string | null): string[] {
-  const added = issues.filter(({ harm }) => harm === 'lost');
-  const rare = added.filter((issue) => !occursWithoutCoincidence(issue));
-  const easy = added.filter(occursWithoutCoincidence).map((issue) => {
+  return risks.map((issue) => {
+    if (issue.harm !== 'lost' || !occursWithoutCoincidence(issue))
+      return t`This upgrade adds a known issue of ${rocketmq}. ${withWorkaround(issue)}`;
     const when = issue.trigger === undefined ? t`in normal operation` : t`when ${translated(issue.trigger)}`;
     return t`This upgrade adds a way to lose messages on ${rocketmq}, ${when}. ${withWorkaround(issue)}`;
   });
-  if (rare.length === 0) return easy;
-  const ways = t`This upgrade adds ${translatedCount(rare.length, 'way')} to lose messages on ${rocketmq} under rare conditions`;
-  const example = rare.length === 1 ? '.' : t`, which the runbook lists under "Verification". For example:`;
-  return [...easy, `${ways}${example} ${titleWithEvidence(rare[0]!)}`];
 }
 
 /** The known issues that can affect the cluster after the upgrade, whether or not it has them already. */

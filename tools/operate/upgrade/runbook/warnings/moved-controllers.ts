@@ -13,7 +13,9 @@ export function movedControllerDangers({ members, serverOf }: PlannedFiles): str
     if (namesrv.incomingControllerSettings === undefined) return [];
     const controller = members.find(
       ({ role, address }) => role === 'controller' && address === namesrv.controllerAddress,
-    )!;
+    );
+    // A new controller has no data to find.
+    if (controller === undefined) return [];
     const store = String(namesrv.incomingControllerSettings.controllerStorePath ?? '').trim();
     return isSameFolder(store, serverOf(controller)!, serverOf(namesrv)!) ? [] : [namesrv.labels.name];
   });

@@ -10,14 +10,10 @@ test('the loss of a lone master is accepted once, by the name of its issue', asy
   await using folder = await temporaryFolder();
   const offered = ({ printed }: Reviewed) =>
     Array.from(printed.matchAll(/^- \{ finding: upgrade\/(\S+),/gm), ([, name]) => name);
-  assert.deepEqual(offered(await review('into controller mode')), [
-    'lone-master-acknowledges',
-    'flush',
-    'risks-of-5.5.1',
-  ]);
+  assert.deepEqual(offered(await review('into controller mode')), ['lone-master-acknowledges', 'flush']);
   writeFiles(folder.path, { 'accept.yaml': '- { finding: upgrade/lone-master-acknowledges, reason: we resend }' });
   const accept = path.join(folder.path, 'accept.yaml');
-  assert.deepEqual(offered(await review('into controller mode', { accept })), ['flush', 'risks-of-5.5.1']);
+  assert.deepEqual(offered(await review('into controller mode', { accept })), ['flush']);
 });
 
 test('an issue that only the old release has can be accepted, because the audit after the rollback can show it', async () => {

@@ -1,0 +1,109 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import type { StepsFile } from '../runbook/steps-file.ts';
+import { type DryRun, dryRun, dryRunOf } from '../testing/dry-run.fixture.ts';
+import { embeddedControllers, filesAfterWindow, presentCluster } from '../testing/windows.fixture.ts';
+
+const releases = { from: '4.9.7', to: '5.5.1' };
+const controllers = '10.20.1.11,10.20.1.12,10.20.1.13';
+const planOf = (name: string) => path.join(import.meta.dirname, 'cases', `${name}.yaml`);
+const stepsOf = ({ written }: DryRun) => (JSON.parse(String(written.get('steps.json'))) as StepsFile).steps;
+const resultOf = ({ printed }: DryRun) =>
+  JSON.parse(printed.slice(printed.lastIndexOf('\n{'))) as { conclusion: string; warnings: { rule: string }[] };
+const rulesOf = (run: DryRun) => resultOf(run).warnings.map(({ rule }) => rule);
+const hostsWith = (run: DryRun, verb: string) =>
+  stepsOf(run).flatMap((step) => (step.verb === verb ? step.servers.map((name) => /mq\d-\w+/.exec(name)?.[0]) : []));
+
+test('two windows move one group each, and a third has nothing to do', async () => {
+  await using second = await temporaryFolder();
+  await using third = await temporaryFolder();
+  const canary = await dryRun([presentCluster], { ...releases, add: [embeddedControllers], group: ['broker-b'] });
+  assert.deepEqual(hostsWith(canary, 'upgrade'), ['mq1-namesrv', 'mq3-namesrv', 'mq3-broker', 'mq4-broker']);
+  assert.match(String(canary.written.get('new-conf/mq1/namesrv.conf')), /^enableControllerInNamesrv=true$/m);
+  const { servers } = JSON.parse(String(canary.written.get('steps.json'))) as StepsFile;
+  assert.equal(servers.filter(({ role }) => role === 'controller').length, 1);
+
+  filesAfterWindow(second.path, [embeddedControllers, presentCluster], canary);
+  const rest = await dryRun([second.path], releases);
+  assert.deepEqual(hostsWith(rest, 'upgrade'), ['mq1-broker', 'mq2-broker']);
+  assert.deepEqual(hostsWith(rest, 'stop'), ['mq2-broker', 'mq1-broker']);
+  assert.deepEqual(rulesOf(rest), []);
+  assert.match(rest.printed, /adds a way to lose messages on 5\.5\.1/);
+  assert.deepEqual(rulesOf(await dryRun([second.path], { ...releases, plan: planOf('day2') })), []);
+  assert.equal(resultOf(await dryRun([second.path], { ...releases, group: ['broker-b'] })).conclusion, 'nothing to do');
+
+  filesAfterWindow(third.path, [second.path], rest);
+  assert.equal(resultOf(await dryRun([third.path], releases)).conclusion, 'nothing to do');
+});
+
+test('--group refuses an unknown group, and one that contradicts the plan', async () => {
+  const run = (more: object) => dryRun([presentCluster], { ...releases, ...more });
+  await assert.rejects(run({ group: ['broker-c'] }), /--group broker-c: your files have no such group/);
+  await assert.rejects(run({ group: ['broker-a'], goal: 'nameservers' }), /it changes no broker group/);
+  await assert.rejects(
+    run({ group: ['broker-a'], controllers, plan: planOf('canary-and-back') }),
+    /it has steps for broker-b, which --group leaves out/,
+  );
+});
+
+test('a controller is embedded only in a NameServer that the plan restarts', async () => {
+  const add = [embeddedControllers];
+  await assert.rejects(
+    dryRun([presentCluster], { ...releases, add, plan: 'master-slave-beside-old-nameservers' }),
+    /embeds a new controller/,
+  );
+});
+
+test('a plan can go back by itself, and leaves the files of that group as they were', async () => {
+  const run = await dryRun([presentCluster], { ...releases, controllers, plan: planOf('canary-and-back') });
+  assert.deepEqual(hostsWith(run, 'downgrade'), ['mq3-broker', 'mq4-broker']);
+  assert.deepEqual(rulesOf(run), []);
+  assert.doesNotMatch(run.printed, /Do not begin/);
+  assert.equal(run.written.get('new-conf/mq3/rocketmq-broker.service'), undefined);
+});
+
+test('stopping a host stops the controller that the plan has added there', async () => {
+  const run = await dryRun([presentCluster], { ...releases, controllers, plan: planOf('reboot-hosts') });
+  assert.deepEqual(rulesOf(run), ['controller-majority']);
+});
+
+test('a retired group must be drained, and a NameServer must remain', async () => {
+  await using folder = await temporaryFolder();
+  const plan = path.join(folder.path, 'plan.yaml');
+  const rulesBrokenBy = async (...steps: string[]) => {
+    writeFileSync(plan, `steps: [${steps.map((step) => `{ ${step} }`).join()}]`);
+    return rulesOf(await dryRun([presentCluster], { from: '4.9.7', to: '4.9.7', plan }));
+  };
+  const closing = 'forbid writes: master of broker-b';
+  const draining = [closing, 'wait: nothing pending', 'wait: drained'];
+  assert.deepEqual(await rulesBrokenBy(...draining, 'retire: group broker-b'), []);
+  assert.deepEqual(await rulesBrokenBy(...draining, 'stop: group broker-b'), ['left-stopped']);
+  assert.deepEqual(await rulesBrokenBy(closing, 'retire: group broker-b'), ['left-stopped']);
+  assert.deepEqual(await rulesBrokenBy('retire: mq1-namesrv'), []);
+  assert.deepEqual(await rulesBrokenBy('retire: NameServers'), ['last-nameserver']);
+});
+
+test('--new-home names the folder of the new release in the edited units', async () => {
+  const run = (newHome: string) => dryRun([presentCluster], { ...releases, newHome });
+  const { written } = await run('/srv/mq/next/');
+  assert.match(
+    String(written.get('new-conf/mq2/rocketmq-broker.service')),
+    /^ExecStart=\/srv\/mq\/next\/bin\/mqbroker /m,
+  );
+  await assert.rejects(run('/opt/rocketmq/current'), /that is the old release's folder/);
+  await assert.rejects(run('next'), /give an absolute path/);
+});
+
+test("the variables of a unit's EnvironmentFile reach its command line", async () => {
+  const files = {
+    'broker.conf': 'brokerName=orders\nbrokerIP1=192.0.2.21\n',
+    'broker.service':
+      '[Service]\nEnvironmentFile=-/etc/mq.env\nExecStart=/opt/mq/bin/mqbroker -n ${NAMESERVERS} -c /etc/broker.conf\n',
+    'mq.env': '# Both sites\nNAMESERVERS=192.0.2.11:9876;192.0.2.12:9876\n',
+  };
+  const { written } = await dryRunOf(files, releases);
+  assert.match(String(written.get('window.md')), /-n '192\.0\.2\.11:9876;192\.0\.2\.12:9876'/);
+});
