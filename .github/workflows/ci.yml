@@ -22,9 +22,9 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
-        with: { distribution: temurin, java-version: 17 }
+        with: { distribution: temurin, java-version: 25 }
       - uses: actions/setup-go@v7
-        with: { go-version: stable, cache: false }
+        with: { go-version: '1.27', cache: false }
       - if: ${{ matrix.command == 'npm run test:all' }}
         run: sudo apt-get update && sudo apt-get install -y spin
       - if: ${{ matrix.command == 'npm run test:all' }}
@@ -69,9 +69,9 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
-        with: { distribution: temurin, java-version: 17 }
+        with: { distribution: temurin, java-version: 25 }
       - uses: actions/setup-go@v7
-        with: { go-version: stable, cache: false }
+        with: { go-version: '1.27', cache: false }
       - uses: ./
         with:
           target: ${{ matrix.target }}
@@ -105,9 +105,9 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
-        with: { distribution: temurin, java-version: 17 }
+        with: { distribution: temurin, java-version: 25 }
       - uses: actions/setup-go@v7
-        with: { go-version: stable, cache: false }
+        with: { go-version: '1.27', cache: false }
       - run: npm run matrix -- --old apache:4.9.7 --new apache:5.3.3,apache:5.5.0,reference:new --known-failing matrix/known-failing/5.3.3.txt --shard ${{ matrix.shard }} --name shard-${{ strategy.job-index }}
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7

@@ -39,9 +39,9 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
-        with: { distribution: temurin, java-version: 17 }
+        with: { distribution: temurin, java-version: 25 }
       - uses: actions/setup-go@v7
-        with: { go-version: stable, cache: false }
+        with: { go-version: '1.27', cache: false }
       - run: ${{ matrix.command }}
       - if: ${{ failure() }}
         uses: actions/upload-artifact@v7

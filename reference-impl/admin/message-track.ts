@@ -9,13 +9,7 @@ import { formatAsJavaException } from './failure.ts';
 import { topicMasters } from './masters.ts';
 
 type TrackType =
-  | 'CONSUMED'
-  | 'CONSUMED_BUT_FILTERED'
-  | 'PULL'
-  | 'NOT_CONSUME_YET'
-  | 'NOT_ONLINE'
-  | 'CONSUME_BROADCASTING'
-  | 'UNKNOWN';
+  'CONSUMED' | 'CONSUMED_BUT_FILTERED' | 'PULL' | 'NOT_CONSUME_YET' | 'NOT_ONLINE' | 'CONSUME_BROADCASTING' | 'UNKNOWN';
 
 /** Mimics `MessageTrack.toString`. */
 function trackText(consumerGroup: string, trackType: TrackType, exceptionDesc: string | null): string {

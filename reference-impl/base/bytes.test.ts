@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import { fc } from './fast-check.fixture.ts';
 import { javaCrc32, javaHashCode, readInt64, dataViewOf, writeInt64 } from './bytes.ts';
 
-test('readInt64 and writeInt64 agree with BigInt for every safe integer', () => {
+test('readInt64 and writeInt64 agree with BigInt for every safe integer', async () => {
   const view = new DataView(new ArrayBuffer(8));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.maxSafeInteger(), (value) => {
       writeInt64(view, 0, value);
       assert.equal(view.getBigInt64(0), BigInt(value));

@@ -61,14 +61,16 @@ test('a key named __proto__ changes no prototype', () => {
   assert.deepEqual(Object.keys(object), ['__proto__']);
 });
 
-test('the tolerant reader agrees with JSON.parse on JSON', () => {
-  fc.assert(fc.property(fc.json(), (text) => assert.deepEqual(parseTolerantJson(text, Number), JSON.parse(text))));
+test('the tolerant reader agrees with JSON.parse on JSON', async () => {
+  await fc.assert(
+    fc.property(fc.json(), (text) => assert.deepEqual(parseTolerantJson(text, Number), JSON.parse(text))),
+  );
 });
 
 const escaped = fc.string({ unit: fc.integer({ min: 0, max: 0x2fff }).map((unit) => String.fromCharCode(unit)) });
 
-test('written strings round-trip through JSON.parse', () => {
-  fc.assert(
+test('written strings round-trip through JSON.parse', async () => {
+  await fc.assert(
     fc.property(fc.dictionary(fc.string(), escaped, { noNullPrototype: true }), (map) => {
       assert.deepEqual(JSON.parse(writeFastjson(map)), map);
     }),

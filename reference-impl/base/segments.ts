@@ -105,7 +105,7 @@ export class SegmentedLog {
 
   /** Writes `bytes[from, to)` without syncing, creating segments as needed. Throws on I/O errors. */
   write(position: number, bytes: Uint8Array, from = 0, to = bytes.length): void {
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       const start = position + at - from;
       const segment = this.at(start) ?? this.create(start);
       const end = Math.min(to, at + segment.endOffset - start);

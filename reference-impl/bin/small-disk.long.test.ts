@@ -108,7 +108,7 @@ class Traffic {
 
   /** Consumes more slowly than the broker deletes, so the consumer keeps falling behind the queue's minimum offset. */
   async consumeSlowly(queueId: number): Promise<void> {
-    for (let offset = 0; !this.isOver; ) {
+    for (let offset = 0; !this.isOver;) {
       const next = await this.#pull(queueId, offset);
       assert.ok(next >= offset, `sent back from ${offset} to ${next}`);
       offset = next;
@@ -139,7 +139,7 @@ class Traffic {
     const found = await this.#ask(RequestCode.GET_MIN_OFFSET, { topic: 'T', queueId: String(queueId) });
     const first = Number(found.extFields!.offset);
     const left = [...this.#acknowledged[queueId]!.keys()].filter((offset) => offset >= first);
-    for (let offset = first; offset <= largest(left); ) {
+    for (let offset = first; offset <= largest(left);) {
       const { code, extFields, body } = await this.#ask(RequestCode.PULL_MESSAGE, pullFields('T', queueId, offset));
       if (code === ResponseCode.PULL_OFFSET_MOVED) {
         // The broker is still deleting old segments.

@@ -101,7 +101,7 @@ export async function startPendingStoreBroker(
   const added = async (topic: string) => {
     const messages: StoredMessage[] = [];
     for (let queueId = 0; queueId < 4; queueId++) {
-      for (let offset = 0; ; ) {
+      for (let offset = 0; ;) {
         const { body, extFields } = await lab.pull(topic, queueId, offset);
         if (body === null) break;
         messages.push(...decodeRecords(body));

@@ -12,14 +12,14 @@ function answer(code: number, extFields: Record<string, string> | null, remark: 
   return { code, extFields, remark, language: 0, version: 0, opaque: 0, flag: 1, body: null, serializeType: 0 };
 }
 
-test('only the four statuses that store the message yield a queue offset', () => {
+test('only the four statuses that store the message yield a queue offset', async () => {
   const stored: Record<number, string> = {
     0: 'SEND_OK',
     10: 'FLUSH_DISK_TIMEOUT',
     11: 'SLAVE_NOT_AVAILABLE',
     12: 'FLUSH_SLAVE_TIMEOUT',
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: -2000, max: 3000 }), (code) => {
       const outcome = outcomeOfResponse(target, answer(code, place, 'why'), 1);
       assert.equal(outcome.kind, stored[code] ?? 'refused');

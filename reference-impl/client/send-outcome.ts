@@ -18,12 +18,7 @@ export const ClientErrorCode = {
  * `unknown`: there was no conclusive response, so the message may or may not be stored.
  */
 export type SendKind =
-  | 'SEND_OK'
-  | 'FLUSH_DISK_TIMEOUT'
-  | 'FLUSH_SLAVE_TIMEOUT'
-  | 'SLAVE_NOT_AVAILABLE'
-  | 'refused'
-  | 'unknown';
+  'SEND_OK' | 'FLUSH_DISK_TIMEOUT' | 'FLUSH_SLAVE_TIMEOUT' | 'SLAVE_NOT_AVAILABLE' | 'refused' | 'unknown';
 
 export interface SendOutcome {
   readonly kind: SendKind;

@@ -3,8 +3,7 @@ import { javaError } from './filter-error.ts';
 
 /** A numeric literal with its Java type, which determines how a property is parsed when compared with it. */
 export type JavaNumber =
-  | { readonly type: 'int' | 'double'; readonly value: number }
-  | { readonly type: 'long'; readonly value: bigint };
+  { readonly type: 'int' | 'double'; readonly value: number } | { readonly type: 'long'; readonly value: bigint };
 
 /** The value of an operand. Null means unknown, and properties are strings. */
 export type FilterValue = null | boolean | string | JavaNumber;

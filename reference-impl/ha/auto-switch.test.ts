@@ -223,7 +223,7 @@ function capture(
   let received = 0;
   socket.write(encodeSlaveHandshake({ syncFromLastFile: false, asyncLearner: true, slaveBrokerId: 9 }));
   return new Promise((resolve) => {
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       reader.feed(chunk, {
         header(frame) {
           frames.push(frame);

@@ -49,8 +49,8 @@ test('a newer epoch replaces an empty last epoch', () => {
   assert.equal(text(appendEpoch(list('1-0 2-565'), { epoch: 3, startOffset: 565 })), '1-0 3-565');
 });
 
-test('appending keeps the list strictly ascending', () => {
-  fc.assert(
+test('appending keeps the list strictly ascending', async () => {
+  await fc.assert(
     fc.property(ascending, fc.nat(50), fc.nat(9000), (entries, epoch, startOffset) => {
       const longer = appendEpoch(entries, { epoch, startOffset }) ?? entries;
       longer.slice(1).forEach((entry, i) => {
@@ -70,8 +70,8 @@ test('the handshake list is padded with empty epochs before the first real one',
   assert.equal(text(many.slice(-3)), '4999-0 5000-0 5001-7');
 });
 
-test('padding the handshake list does not change where the reference slave truncates', () => {
-  fc.assert(
+test('padding the handshake list does not change where the reference slave truncates', async () => {
+  await fc.assert(
     fc.property(ascending, ascending, fc.nat(9000), fc.nat(9000), (slaveEpochs, epochs, maxOffset, masterEnd) => {
       const slave = { epochs: slaveEpochs, maxOffset };
       const told = commonPrefixEnd(slave, { epochs: handshakeEpochs(epochs), maxOffset: masterEnd });
@@ -123,11 +123,11 @@ for (const [name, slaveEpochs, ownEnd, masters, masterEnd, expected] of handshak
   });
 }
 
-test('the truncation offset is within both logs, and a second handshake truncates nothing more', () => {
+test('the truncation offset is within both logs, and a second handshake truncates nothing more', async () => {
   const history = fc.tuple(ascending, fc.nat(9000)).map(([epochs, end]) => {
     return { epochs, maxOffset: Math.max(end, (epochs.at(-1)?.startOffset ?? 0) + 1) };
   });
-  fc.assert(
+  await fc.assert(
     fc.property(history, history, (slave, master) => {
       const cut = commonPrefixEnd(slave, master);
       if (cut === null) return;

@@ -50,7 +50,7 @@ export class LinkSocket {
     this.lastWriteMs = this.lastReadMs;
     this.remoteAddress = `${socket.remoteAddress ?? ''}:${socket.remotePort ?? 0}`;
     socket.setNoDelay(true);
-    socket.on('data', (chunk) => this.#read(chunk));
+    socket.on('data', (chunk: Buffer) => this.#read(chunk));
     socket.on('drain', () => handlers.drained());
     socket.on('error', (error) =>
       options.log.info({ peer: this.remoteAddress, error: error.message }, 'HA connection failed'),

@@ -152,7 +152,7 @@ export class FaultyTcpRelay {
         });
       }
       client.on('data', (chunk) => upstream.write(chunk));
-      upstream.on('data', (chunk) => {
+      upstream.on('data', (chunk: Buffer) => {
         client.write(chunk.subarray(0, Math.min(chunk.length, this.bytesToClient)));
         this.bytesToClient -= chunk.length;
         if (this.bytesToClient <= 0) client.end(() => client.destroy());

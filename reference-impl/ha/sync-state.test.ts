@@ -239,8 +239,8 @@ test('a re-elected master proposes its replicas again without waiting for a repo
 
 // The controller randomly loses requests and responses, and replicas randomly connect, disconnect and lag. Any member
 // of the controller's actual set can be elected, so each must have all acknowledged data.
-test("allAckOffset never decreases and never exceeds the log of any member of the controller's set", () => {
-  fc.assert(
+test("allAckOffset never decreases and never exceeds the log of any member of the controller's set", async () => {
+  await fc.assert(
     fc.property(fc.integer(), (seed) => {
       const random = seededRandom(seed);
       const state = masterAlone(true, 0);

@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
 import { WriteBoundaryAligner } from './write-boundaries.ts';
 
-test('however the log is split, every write ends with a record or a sector, and no complete record is held', () => {
+test('however the log is split, every write ends with a record or a sector, and no complete record is held', async () => {
   const lengths = (min: number) => fc.array(fc.integer({ min, max: 1500 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(lengths(8), lengths(1), fc.nat(2000), (sizes, pieces, start) => {
       const records = sizes.map((size, i) => Buffer.alloc(size, i + 1));
       for (const record of records) record.writeInt32BE(record.length);

@@ -20,10 +20,10 @@ test('property encoding and decoding match Java for trailing separators, duplica
   assert.equal(joinProperties('', 'b\u00012'), 'b\u00012');
 });
 
-test('findProperty returns the same value as decoding all properties', () => {
+test('findProperty returns the same value as decoding all properties', async () => {
   const word = fc.stringMatching(/^[AB]{1,2}$/);
   const value = fc.stringMatching(/^[AB]?$/);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(word, value)), word, fc.constantFrom('old', 'new'), (entries, name, release) => {
       const text = encodeProperties(entries, release);
       assert.equal(findProperty(text, propertyPattern(name)), decodeProperties(text).get(name));

@@ -87,8 +87,8 @@ const message: fc.Arbitrary<MessageToStore> = fc.record({
   properties: fc.string({ maxLength: 60, unit: 'grapheme' }),
 });
 
-test('any message round-trips through both record versions', () => {
-  fc.assert(
+test('any message round-trips through both record versions', async () => {
+  await fc.assert(
     fc.property(message, fc.constantFrom(magicV1, magicV2), fc.maxSafeNat(), (given, magic, physicalOffset) => {
       const sent = { ...given, magic, queueOffset: 7, physicalOffset, storeTimestamp: 1795462015019 };
       if (Buffer.byteLength(sent.topic) > 127) return;

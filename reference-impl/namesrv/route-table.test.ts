@@ -98,8 +98,8 @@ function checkInvariants(table: RouteTable): void {
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: the route tables stay consistent under random registrations, departures and scans`, () => {
-    fc.assert(
+  test(`${release}: the route tables stay consistent under random registrations, departures and scans`, async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const table = createRouteTable(release);
         steps.forEach((step, i) => {
@@ -111,8 +111,8 @@ for (const release of ['old', 'new'] as const) {
     );
   });
 
-  test(`${release}: no broker remains after all heartbeats have timed out`, () => {
-    fc.assert(
+  test(`${release}: no broker remains after all heartbeats have timed out`, async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const table = createRouteTable(release);
         // Release 4.9 trusts the id in UNREGISTER_BROKER, so a wrong id leaves an address that never expires.

@@ -24,8 +24,8 @@ function frame(content: Uint8Array): Buffer {
 const contents = fc.array(fc.uint8Array({ minLength: 4, maxLength: 60 }), { maxLength: 20 });
 const cuts = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 30 });
 
-test('frames are reassembled regardless of chunk boundaries', () => {
-  fc.assert(
+test('frames are reassembled regardless of chunk boundaries', async () => {
+  await fc.assert(
     fc.property(contents, cuts, (contents, cuts) => {
       const stream = Buffer.concat(contents.map(frame));
       const places = [0, ...cuts.map((cut) => Math.floor(cut * stream.length)), stream.length];
@@ -71,8 +71,8 @@ test('an invalid length field is rejected immediately, even if it arrives in pie
   assert.throws(() => split([Buffer.from('1603010078', 'hex')]), { code: 'NOT_BUILT' });
 });
 
-test('random bytes yield frames or a SwitchlabError, never another exception', () => {
-  fc.assert(
+test('random bytes yield frames or a SwitchlabError, never another exception', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 50 }), { maxLength: 10 }), (chunks) => {
       try {
         split(chunks.map((chunk) => Buffer.from(chunk)));

@@ -112,8 +112,10 @@ const command: fc.Arbitrary<RemotingCommand> = fc.record(
   { noNullPrototype: true },
 );
 
-test('any command round-trips through encoding and decoding', () => {
-  fc.assert(fc.property(command, (command) => assert.deepEqual(decodeSingleFrame(encodeFrame(command)), command)));
+test('any command round-trips through encoding and decoding', async () => {
+  await fc.assert(
+    fc.property(command, (command) => assert.deepEqual(decodeSingleFrame(encodeFrame(command)), command)),
+  );
 });
 
 test('a JSON header is parsed as leniently as by fastjson', () => {
@@ -183,9 +185,9 @@ test('a body given in parts is encoded like their concatenation', () => {
   }
 });
 
-test('a binary header preserves its fields and their order for any mix of one-letter and longer names', () => {
+test('a binary header preserves its fields and their order for any mix of one-letter and longer names', async () => {
   const names = fc.array(fc.constantFrom('a', 'b', 'c', 'i', 'm', 'n', 'o', 'topic', 'ab'), { maxLength: 16 });
-  fc.assert(
+  await fc.assert(
     fc.property(names, (chosen) => {
       const extFields = Object.fromEntries(chosen.map((name, i) => [name, `${name}${i}`]));
       const command = {

@@ -38,7 +38,7 @@ function probe(server: RemotingServer, bytes: Buffer, answerBytes: number): Prom
       resolve(outcome);
     };
     socket.on('error', reject);
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       received.push(chunk);
       const answer = Buffer.concat(received);
       if (answer.length >= answerBytes) end(answer.toString('hex'));

@@ -3,12 +3,12 @@ import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
 import { TextCache } from './text-cache.ts';
 
-test('the cache returns the correct string regardless of earlier lookups', () => {
+test('the cache returns the correct string regardless of earlier lookups', async () => {
   // Short strings from a small alphabet produce both cache hits and slot collisions.
   const short = fc.string({ unit: fc.constantFrom('a', 'b', 'ü', '0', '\u0001'), maxLength: 6 });
   const texts = fc.array(fc.oneof(short, fc.string({ unit: 'binary', maxLength: 40 })), { maxLength: 200 });
   const cache = new TextCache();
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (all) => {
       for (const text of all) {
         const bytes = Buffer.from(`<${text}>`);

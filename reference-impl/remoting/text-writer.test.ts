@@ -10,8 +10,8 @@ const texts = fc.oneof(
   fc.constantFrom('', '"', '\\', 'a\nb', 'ü', '\u2028', '😀', '\u007f', '~'),
 );
 
-test('writeText writes UTF-8 at the given offset', () => {
-  fc.assert(
+test('writeText writes UTF-8 at the given offset', async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       const out = Buffer.alloc(300);
       const end = writeText(out, text, 7);
@@ -29,9 +29,9 @@ test('PreencodedText writes its text for any length and offset', () => {
   }
 });
 
-test('writeInteger writes the decimal form of an integer', () => {
+test('writeInteger writes the decimal form of an integer', async () => {
   const integers = fc.oneof(fc.maxSafeInteger(), fc.integer(), fc.constantFrom(0, 9, 10, 99, 100, 2147483647, -1));
-  fc.assert(
+  await fc.assert(
     fc.property(integers, (value) => {
       const out = Buffer.alloc(30);
       assert.equal(out.toString('latin1', 3, writeInteger(out, value, 3)), String(value));
@@ -39,8 +39,8 @@ test('writeInteger writes the decimal form of an integer', () => {
   );
 });
 
-test('writeQuotedWithoutEscapes writes valid JSON, or returns -1 for long text or text that needs escapes', () => {
-  fc.assert(
+test('writeQuotedWithoutEscapes writes valid JSON, or returns -1 for long text or text that needs escapes', async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       const out = Buffer.alloc(300);
       const end = writeQuotedWithoutEscapes(out, text, 0);

@@ -76,7 +76,7 @@ export class Inode {
 }
 
 function* sectorsOf(position: number, bytes: Buffer): Generator<{ sector: number; piece: FileChange }> {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const sector = Math.floor((position + at) / sectorBytes);
     const end = Math.min(bytes.length, (sector + 1) * sectorBytes - position);
     yield { sector, piece: { position: position + at, bytes: bytes.subarray(at, end) } };

@@ -34,7 +34,7 @@ export function createCertificate(name: string, authority: Certificate | null = 
   return {
     name,
     key,
-    keyPem: key.export({ type: 'pkcs8', format: 'pem' }).toString(),
+    keyPem: key.export({ type: 'pkcs8', format: 'pem' }),
     certPem: `-----BEGIN CERTIFICATE-----\n${lines}\n-----END CERTIFICATE-----\n`,
   };
 }

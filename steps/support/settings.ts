@@ -3,7 +3,6 @@
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { AfterAll, BeforeAll } from '@cucumber/cucumber';
-import { AsyncDisposableStack } from '../../tools/base/disposable-stack.ts';
 import { displayPath, resultsFolder } from '../../tools/base/paths/user-folder.ts';
 import { lockResultFolder } from '../../tools/lab/machine/held-folder.ts';
 import { useWatchedScratchFolder } from '../../tools/lab/machine/watcher.ts';

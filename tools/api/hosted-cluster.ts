@@ -7,7 +7,6 @@ import { assertListenHost, loopbackHost } from '../lab/machine/listening.ts';
 import type { LabProcess } from '../lab/machine/processes.ts';
 import type { Link } from '../lab/network/link.ts';
 import { startLinkServer } from '../lab/network/link-server.ts';
-import { AsyncDisposableStack } from '../base/disposable-stack.ts';
 import { SetupError } from '../base/errors.ts';
 import { until } from '../base/waiting/until.ts';
 import { type Profile, profileNameWithAccessControl, readProfile } from '../lab/settings/profile.ts';

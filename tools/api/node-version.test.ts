@@ -5,6 +5,6 @@ import { assertNodeVersion, minNodeVersion } from './node-version.ts';
 
 test('the API rejects the versions of Node that package.json excludes', () => {
   assert.equal(manifest.engines.node, `>=${minNodeVersion}`);
-  for (const old of ['20.19.0', '22.9.0']) assert.throws(() => assertNodeVersion(old), /needs Node 22\.12 or newer/);
-  for (const supported of ['22.12.0', '24.0.0', '100.0.0']) assertNodeVersion(supported);
+  for (const old of ['22.12.0', '24.21.0']) assert.throws(() => assertNodeVersion(old), /needs Node 26 or newer/);
+  for (const supported of ['26.0.0', '100.0.0']) assertNodeVersion(supported);
 });

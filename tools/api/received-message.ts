@@ -10,8 +10,7 @@ import type { ReceivedMessage } from './types.ts';
  */
 const compressionBits = 0x700;
 /**
- * The decompression function for each compression type. Zstandard needs Node 22.15 or later. LZ4 is missing, because no
- * version of Node supports it.
+ * The decompression function for each compression type. LZ4 is missing, because Node does not support it.
  */
 const decompressors: Readonly<Record<number, ((body: Uint8Array) => Buffer) | undefined>> = {
   0: zlib.inflateSync,

@@ -15,8 +15,8 @@ const lightCommands = new Set(
 const printOnlyOptions = new Set(['--help', '-h', '--dry-run']);
 /** npm consumes a `--dry-run` typed without `--`, and passes it on only in this variable. */
 const isDryRun = process.env.npm_config_dry_run === 'true';
-/** The first major version of Node that runs the TypeScript sources directly. */
-const typeScriptNodeMajorMin = 24;
+/** The oldest major version of Node that runs the sources, as in `engines` of package.json. */
+const nodeMajorMin = 26;
 const nodeProgram = 'node_modules/node/bin/node';
 /** npm's hidden lock file. It is written last, and omits packages for other platforms. */
 const installedLock = 'node_modules/.package-lock.json';
@@ -65,7 +65,7 @@ function commandOf(args) {
 }
 
 function nodeOf(root, isLight) {
-  const runningNode = Number.parseInt(process.versions.node, 10) >= typeScriptNodeMajorMin ? [process.execPath] : [];
+  const runningNode = Number.parseInt(process.versions.node, 10) >= nodeMajorMin ? [process.execPath] : [];
   const others = isLight ? [...runningNode, path.join(root, '.cache/node', nodeProgram)] : [];
   return [path.join(root, nodeProgram), ...others].find(existsSync);
 }

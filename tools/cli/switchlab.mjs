@@ -3,19 +3,15 @@
 // package it runs the built code on the user's Node.
 import { existsSync } from 'node:fs';
 
-const [major, minor] = process.versions.node.split('.').map(Number);
 process.env.SWITCHLAB_BIN = process.argv[1];
 if (existsSync(new URL('switchlab.ts', import.meta.url))) {
   process.argv.splice(2, 0, 'tools/cli/switchlab.ts');
   await import('./prelude.mjs');
-} else if (major < 22 || (major === 22 && minor < 12)) {
+} else if (Number.parseInt(process.versions.node, 10) < 26) {
   console.error(
-    `Switchlab needs Node 22.12 or newer, but this is ${process.version}. Install a newer one, or use nvm or fnm.`,
+    `Switchlab needs Node 26 or newer, but this is ${process.version}. Install a newer one, or use nvm or fnm.`,
   );
   process.exitCode = 3;
 } else {
-  // Node 22 warns about experimental features that are stable in later versions.
-  process.removeAllListeners('warning');
-  process.on('warning', ({ name, message }) => name === 'ExperimentalWarning' || console.error(`${name}: ${message}`));
   await import('../../dist/tools/cli/switchlab.js');
 }

@@ -123,9 +123,9 @@ test('a corrupt or empty file is loaded from its .bak, and loading fails if both
   });
 });
 
-test('any offset table round-trips through its file format', () => {
+test('any offset table round-trips through its file format', async () => {
   const offsets = fc.dictionary(fc.string({ minLength: 1 }), fc.dictionary(fc.nat(100).map(String), fc.maxSafeNat()));
-  fc.assert(
+  await fc.assert(
     fc.property(offsets, (table) => {
       const maps = Object.entries(table).map(([key, queues]) => {
         return [key, new Map(Object.entries(queues).map(([id, at]) => [Number(id), at]))] as const;

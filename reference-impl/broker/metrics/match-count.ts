@@ -40,7 +40,7 @@ export function estimateMatchingMessages(
         return false;
       }),
   };
-  for (let offset = from; offset < from + count; ) {
+  for (let offset = from; offset < from + count;) {
     const { nextBeginOffset } = store.getMessages(topic, queueId, offset, 1, counting);
     if (nextBeginOffset <= offset) break;
     offset = nextBeginOffset;

@@ -21,7 +21,7 @@ export function countTimerMessagesByBucket(path: string, precisionMs: number, no
   const end = first + snapshotBoundsSeconds.at(-1)! * perSecond;
   const file = systemDisk.open(path, 'r');
   try {
-    for (let slot = first; slot < end; ) {
+    for (let slot = first; slot < end;) {
       const index = slot % wheelSlotCount;
       const length = Math.min(piece.length, (end - slot) * slotBytes, (wheelSlotCount - index) * slotBytes);
       const read = file.read(piece, 0, length, index * slotBytes);

@@ -44,7 +44,7 @@ export function queryQueueEntries(broker: Broker, extFields: ExtFields | null): 
 function unitsFrom({ store }: Broker, topic: string, queueId: number, index: number, count: number): object[] {
   const units: object[] = [];
   let bytes = 0;
-  for (let offset = index; units.length < count && bytes < messageBytesMax; ) {
+  for (let offset = index; units.length < count && bytes < messageBytesMax;) {
     const { status, records, nextBeginOffset } = store.getMessages(topic, queueId, offset, count - units.length, null);
     if (status !== 'FOUND') break;
     units.push(...records.map(queueUnit));

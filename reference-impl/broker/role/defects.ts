@@ -80,7 +80,7 @@ function forgetTail(store: MessageStore): void {
 function lastRecords(store: MessageStore): readonly number[] {
   const end = store.writtenOffset;
   const starts: number[] = [];
-  for (let at = end - (end % store.segmentSize); at < end; ) {
+  for (let at = end - (end % store.segmentSize); at < end;) {
     const head = store.readRaw(at, 4);
     if (head === null || head.length < 4 || head.readInt32BE(0) <= 0) break;
     starts.push(at);

@@ -61,8 +61,8 @@ const step = fc.oneof(
   }),
 );
 
-test('every send gets one response, in log order, and only once it is sufficiently durable', () => {
-  fc.assert(
+test('every send gets one response, in log order, and only once it is sufficiently durable', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom('ASYNC_FLUSH' as const, 'SYNC_FLUSH' as const),
       fc.array(step, { maxLength: 200 }),
@@ -165,8 +165,8 @@ for (const change of [{ name: 'SLAVE' }, { masterEpoch: 2 }, { fenced: true }]) 
   });
 }
 
-test('the ring keeps its order while it grows, and stops at its capacity', () => {
-  fc.assert(
+test('the ring keeps its order while it grows, and stops at its capacity', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 5000 }), fc.integer({ min: 1, max: 3000 }), (pushes, capacity) => {
       const ring = new PendingSendQueue(capacity);
       const model: number[] = [];

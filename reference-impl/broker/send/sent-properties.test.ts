@@ -34,8 +34,8 @@ function stored(text: string, release: 'old' | 'new', batch = false): { text: st
   return { text: storedProperties(sent, rules, suffix, batch), sent };
 }
 
-test('scanning properties agrees with decoding them', () => {
-  fc.assert(
+test('scanning properties agrees with decoding them', async () => {
+  await fc.assert(
     fc.property(sentText, (text) => {
       const sent = new SentProperties();
       sent.scan(text);
@@ -48,8 +48,8 @@ test('scanning properties agrees with decoding them', () => {
   );
 });
 
-test('each release adds and removes its own set of properties', () => {
-  fc.assert(
+test('each release adds and removes its own set of properties', async () => {
+  await fc.assert(
     fc.property(sentText, (text) => {
       const map = decodeProperties(text);
       const old = new Map(map).set('CLUSTER', 'C');
@@ -63,8 +63,8 @@ test('each release adds and removes its own set of properties', () => {
   );
 });
 
-test('stored properties end with 0x02 only in release 5, and have no duplicates', () => {
-  fc.assert(
+test('stored properties end with 0x02 only in release 5, and have no duplicates', async () => {
+  await fc.assert(
     fc.property(sentText, (text) => {
       assert.ok(stored(text, 'new').text.endsWith('\u0002'));
       assert.ok(!stored(text, 'old').text.endsWith('\u0002'));
@@ -77,10 +77,10 @@ test('stored properties end with 0x02 only in release 5, and have no duplicates'
   );
 });
 
-test('malformed properties that Apache RocketMQ drops are not stored', () => {
+test('malformed properties that Apache RocketMQ drops are not stored', async () => {
   const part = fc.constantFrom('K', 'KEYS', 'WAIT', 'v', '\u0001', '\u0001', '\u0002', '\u0002');
   const anyText = fc.array(part, { maxLength: 60 }).map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(anyText, fc.constantFrom('old' as const, 'new' as const), (text, release) => {
       const map = decodeProperties(text).set('CLUSTER', 'C');
       if (release === 'old') map.delete('WAIT');

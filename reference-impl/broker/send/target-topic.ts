@@ -13,8 +13,7 @@ import { AUTO_CREATE_TEMPLATE, topicsClosedToSends, RETRY_PREFIX, topicNameRefus
  * registered with the NameServers.
  */
 export type TargetTopic =
-  | { readonly topic: TopicConfig; readonly created: boolean }
-  | { readonly refusal: ResponseInit };
+  { readonly topic: TopicConfig; readonly created: boolean } | { readonly refusal: ResponseInit };
 
 /**
  * Validates a send's topic, making the checks in the same order as Apache RocketMQ, and creates the topic if

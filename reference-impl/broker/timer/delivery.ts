@@ -93,7 +93,7 @@ export class TimerDelivery {
    */
   deliverDue(count: number, writeMs: number, nowMs: number): boolean {
     const { files, store, precisionMs } = this.#options;
-    for (let left = count; left > 0; ) {
+    for (let left = count; left > 0;) {
       if (this.#slot === null) {
         const usedMs = files.wheel.nextUsed(this.readMs, Math.max(this.readMs, writeMs));
         this.readMs = Math.min(usedMs, this.#moved.firstMs);

@@ -37,7 +37,7 @@ export class SimulatedSegmentExpiry {
     if (bytes === null || !replicas.every((replica) => replica.logBytes(from, to, true)?.equals(bytes))) return false;
     this.#segments[from / segmentBytes] = Buffer.from(bytes.subarray(0, segmentBytes));
     store.oldFiles.deleteFirstSegment();
-    for (const queues = store.oldFiles.deleteStaleQueueFiles(); !queues.next().done; );
+    for (const queues = store.oldFiles.deleteStaleQueueFiles(); !queues.next().done;);
     return true;
   }
 }

@@ -302,7 +302,7 @@ export class SimulatedReplica {
    */
   logBytes(from: number, to: number, durable: boolean): Buffer | null {
     const pieces: Buffer[] = [];
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       const start = at - (at % segmentBytes);
       const length = Math.min(to, start + segmentBytes) - at;
       const path = (this.#segmentPaths[start / segmentBytes] ??=

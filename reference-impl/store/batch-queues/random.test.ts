@@ -20,7 +20,7 @@ function assertSame(store: MessageStore, expected: readonly Expected[], seed: nu
   const end = last === undefined ? 0 : last.base + last.count;
   assert.equal(store.maxOffsetInQueue('BT', 0), end, `seed ${seed}`);
   const found: Expected[] = [];
-  for (let offset = 0; offset < end; ) {
+  for (let offset = 0; offset < end;) {
     const { records, nextBeginOffset } = store.getMessages('BT', 0, offset, 32, null);
     assert.ok(nextBeginOffset > offset, `seed ${seed}: nothing at ${offset}`);
     offset = nextBeginOffset;

@@ -71,7 +71,7 @@ export class DLedgerIndex {
   write(): void {
     const places = this.#unwritten;
     this.#unwritten = [];
-    for (let from = 0; from < places.length; ) from = this.#writeRun(places, from);
+    for (let from = 0; from < places.length;) from = this.#writeRun(places, from);
   }
 
   cut(index: number): void {

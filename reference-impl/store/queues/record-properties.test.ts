@@ -22,10 +22,10 @@ const pieces = [
   '\0',
 ];
 
-test('the byte scanner finds the same tags, keys and hashes as the string decoder', () => {
+test('the byte scanner finds the same tags, keys and hashes as the string decoder', async () => {
   const found = new RecordPropertyLocator();
   const texts = fc.array(fc.constantFrom(...pieces), { maxLength: 20 }).map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       // Surround the properties with other bytes, as in the log.
       const bytes = Buffer.from(`TAGS\u0001x\u0002${text}\u0002TAGS\u0001y`);

@@ -127,7 +127,7 @@ export class UnitLog {
       const bytes = this.segments.read(position, walkUnits * this.#unitBytes);
       if (bytes.length === 0) return position;
       const view = dataViewOf(bytes);
-      for (let at = 0; at < bytes.length; ) {
+      for (let at = 0; at < bytes.length;) {
         const length = lengthAt(view, at, position);
         if (length === 0) return position;
         at += length;

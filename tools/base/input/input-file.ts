@@ -56,7 +56,7 @@ function readAtMost(file: string, bytesMax: number): Buffer | null {
     if (fstatSync(descriptor).size > bytesMax) return null;
     const chunk = Buffer.allocUnsafe(chunkBytes);
     const parts: Buffer[] = [];
-    for (let total = 0; total <= bytesMax; ) {
+    for (let total = 0; total <= bytesMax;) {
       const length = readSync(descriptor, chunk);
       if (length === 0) return Buffer.concat(parts);
       parts.push(Buffer.from(chunk.subarray(0, length)));

@@ -28,7 +28,7 @@ async function commandLinesBelow(pid: number): Promise<string[]> {
   });
   const pids = new Set([pid]);
   // Repeat until no pid is added: pids wrap around, so `ps` may list a child before its parent.
-  for (let known = 0; known < pids.size; ) {
+  for (let known = 0; known < pids.size;) {
     known = pids.size;
     for (const { processId, parent } of all) if (pids.has(parent)) pids.add(processId);
   }

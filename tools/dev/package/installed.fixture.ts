@@ -6,7 +6,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
 /** The oldest supported Node.js, as a version of the `node` npm package. */
-const oldestNode = '22.12.0';
+const oldestNode = '26.9.0';
 const hidden = ['go', 'toxiproxy-server'];
 
 export interface InstalledPackage extends AsyncDisposable {

@@ -6,14 +6,14 @@ import { applyEdits, formatEdits, parseEdits, undeletedLines } from './edits.ts'
 
 const none = parseEdits('');
 
-test('every change that the format can express is found, however alike the lines are', () => {
+test('every change that the format can express is found, however alike the lines are', async () => {
   const lines = (minLength: number) => fc.array(fc.constantFrom('}', '', 'a', 'b'), { minLength, maxLength: 8 });
   const number = fc.integer({ min: 1, max: 8 });
   const edits = fc.record({
     deleted: fc.array(number, { maxLength: 3 }).map((all) => new Set(all)),
     inserted: fc.array(fc.tuple(number, lines(1)), { maxLength: 3 }).map((all) => new Map(all)),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(lines(8), edits, edits, (release, first, second) => {
       const wanted = undeletedLines(applyEdits(release, [first, second]));
       const derived = formatEdits(deriveEdits(applyEdits(release, [first]), wanted, none)!);

@@ -8,7 +8,6 @@ import type { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { brokerAddressInRoute } from '../../../reference-impl/client/queues.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { until } from '../../base/waiting/until.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';

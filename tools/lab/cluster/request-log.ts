@@ -3,7 +3,6 @@
 import { ScenarioError, Unsupported } from '../../base/errors.ts';
 import type { PortSource } from '../machine/ports.ts';
 import { openRelay } from '../network/relay.ts';
-import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { PlannedClientLink, PlannedLink } from './plan-links.ts';
 
 interface RecordedRequest {

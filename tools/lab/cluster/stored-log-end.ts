@@ -80,7 +80,7 @@ function* headsIn(file: string, fileOffset: number, headAt: HeadReader): Generat
   const descriptor = openSync(file, 'r');
   try {
     let windowAt = -Infinity;
-    for (let at = 0; ; ) {
+    for (let at = 0; ;) {
       if (at + headBytes > windowAt + window.length) {
         windowAt = at;
         window.fill(0, readSync(descriptor, window, 0, window.length, at));

@@ -117,7 +117,7 @@ async function copyData(
  * then reports the error.
  */
 async function writeAll(output: FileHandle, bytes: Buffer, position: number): Promise<void> {
-  for (let done = 0; done < bytes.length; )
+  for (let done = 0; done < bytes.length;)
     done += (await output.write(bytes, done, bytes.length - done, position + done)).bytesWritten;
 }
 

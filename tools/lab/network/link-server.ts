@@ -3,7 +3,6 @@ import { errorText } from '../../../reference-impl/base/errors.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { reservePort } from '../machine/ports.ts';
 import { createProcess } from '../machine/processes.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { SetupError } from '../../base/errors.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 import { discardEvent } from '../run/timeline.ts';

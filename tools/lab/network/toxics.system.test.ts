@@ -18,7 +18,7 @@ interface End {
 
 function endOf(socket: Socket): End {
   const end: End = { socket, received: [], hasEnded: false, isClosed: false };
-  socket.on('data', (bytes) => end.received.push(bytes));
+  socket.on('data', (bytes: Buffer) => end.received.push(bytes));
   socket.on('end', () => (end.hasEnded = true));
   socket.on('close', () => (end.isClosed = true));
   socket.on('error', () => undefined); // `isClosed` records the failure

@@ -1,4 +1,3 @@
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { ClusterOptions } from '../cluster/cluster-setup.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { HistoryRecorder } from '../run/history-recorder.ts';

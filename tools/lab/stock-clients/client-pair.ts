@@ -9,7 +9,6 @@ import { namesrvAddressesForClient } from './namesrv-access.ts';
 import { programEnvironment, type ProgramEvent, protocolReader } from './protocol.ts';
 import { sendAttemptFromEvent, deliveryFromEvent } from './rows.ts';
 import { stockGroup } from './stock-topic.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 
 type Environment = Readonly<Record<string, string>>;
 

@@ -2,7 +2,6 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { plannedAddress, isAnnouncedByName } from '../cluster/plan-servers.ts';
 import { reservePort } from '../machine/ports.ts';
 import { openRelayOnThread } from '../network/relay-thread.ts';
-import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 
 /**
  * The NameServer addresses for a client that cannot resolve the lab's host names. If brokers are announced by name,

@@ -33,7 +33,7 @@ const options = {
   bundle: true,
   platform: 'node',
   format: 'cjs',
-  target: 'node22',
+  target: 'node26',
   // Minifying strips the comments. That leaves only ASCII, which V8 stores in half the memory.
   minifyWhitespace: true,
   lineLimit: 160,

@@ -179,7 +179,7 @@ function recordsEnd(descriptor: number, fileBytes: number, window: Buffer): numb
   const view = dataViewOf(window);
   let windowAt = 0;
   let filled = readSync(descriptor, window, 0, windowBytes, 0);
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     if (at + headBytes > windowAt + filled && at + headBytes <= fileBytes) {
       windowAt = at;
       filled = readSync(descriptor, window, 0, windowBytes, windowAt);
@@ -242,7 +242,7 @@ function* recordsFrom({ file, size: fileBytes }: SegmentFile, position: number) 
   const descriptor = openSync(file, 'r');
   try {
     let window = Buffer.allocUnsafe(windowBytes);
-    for (let windowAt = position; ; ) {
+    for (let windowAt = position; ;) {
       const bytes = window.subarray(0, readSync(descriptor, window, 0, window.length, windowAt));
       const view = dataViewOf(bytes);
       let at = 0;

@@ -1,5 +1,4 @@
 import type { TestContext } from 'node:test';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { readProfile } from '../settings/profile.ts';

@@ -1,4 +1,3 @@
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { GroupAudit } from '../audit/group-audit.ts';
 import { PlanRunner, type PlanRunnerOptions } from './run/plan-runner.ts';
 import { ProductionLoad } from './load/production-load.ts';

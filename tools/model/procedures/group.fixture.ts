@@ -6,7 +6,6 @@ import path from 'node:path';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import type { Client } from '../../api/index.ts';
 import { openClient } from '../../api/open-client.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { until } from '../../base/waiting/until.ts';
 import { labClientOptions } from '../../lab/cluster/client-options.ts';

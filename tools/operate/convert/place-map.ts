@@ -58,7 +58,7 @@ export class OffsetMap {
   /** Writes the buffered pairs to the file, without fsync. */
   write(): void {
     const bytes = new Uint8Array(this.#recent.buffer, 0, (this.#count - this.#written) * pairBytes);
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       done += writeSync(this.#fd, bytes, done, bytes.length - done, this.#written * pairBytes + done);
     }
     this.#written = this.#count;

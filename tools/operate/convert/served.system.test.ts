@@ -7,7 +7,6 @@ import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { testVariants } from '../../../reference-impl/base/full-run.fixture.ts';
 import { killOnDispose } from '../../../reference-impl/base/kill-on-dispose.fixture.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { createClient } from '../../api/index.ts';
 import { reserveBrokerPort, reservePort } from '../../lab/machine/ports.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';

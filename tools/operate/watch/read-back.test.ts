@@ -40,7 +40,7 @@ const linesOf = (...groups: ReadBackResult[]) => probeResultLines({ atMs: 0, gro
 test('exactly the truncated messages are lost, whatever else the queue holds', async () => {
   const action = fc.constantFrom('send', 'send', 'send', 'truncate', 'other probe');
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { maxLength: 100, size: 'max' }), async (actions) => {
+    fc.property(fc.array(action, { maxLength: 100, size: 'max' }), async (actions) => {
       const { state, send, check } = queueWith(0);
       for (const action of actions) {
         if (action === 'send') send();

@@ -2,7 +2,6 @@ import { awaitGroupOnline } from '../../lab/assertions/roles/group.ts';
 import type { NamesrvGroupView } from '../../lab/cluster/observer.ts';
 import { plannedAddress } from '../../lab/cluster/plan-servers.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { until } from '../../base/waiting/until.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';

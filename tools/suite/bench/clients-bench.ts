@@ -1,7 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { type BenchCluster, benchTopologies, startBenchCluster } from './bench-cluster.ts';
 import {

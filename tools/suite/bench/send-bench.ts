@@ -4,7 +4,6 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { reservePort } from '../../lab/machine/ports.ts';
 import { probeTcpAddress } from '../../lab/machine/probe.ts';
 import { createProcess } from '../../lab/machine/processes.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { discardEvent } from '../../lab/run/timeline.ts';
 import {

@@ -70,7 +70,7 @@ export async function examineFinding(finding: CampaignFinding, examination: Exam
         ? 0
         : (length === count ? requiredReproductions : maxRunsPerSchedule) - count;
     };
-    for (let isOver = false; !isOver; ) {
+    for (let isOver = false; !isOver;) {
       const more = seen().flatMap((failure) => Array.from({ length: lacking(failure) }, () => failure.schedule));
       if (more.length > 0) runs.push(...(await run(more)));
       isOver = more.length === 0 || stop.aborted;

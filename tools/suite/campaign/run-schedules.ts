@@ -4,7 +4,6 @@ import { runFolderOf } from '../conformance/finish.ts';
 import type { ConformanceRequest } from '../conformance/request.ts';
 import { runConformance } from '../conformance/run.ts';
 import type { Screen } from '../conformance/output/screen.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { type FailureCause, scheduleFailureCause } from './cause.ts';

@@ -106,12 +106,12 @@ export async function shrinkSchedule(
     smallest = shown ?? smallest;
     return shown === undefined ? -1 : smaller.indexOf(shown);
   };
-  for (let before: Schedule | null = null; before !== smallest; ) {
+  for (let before: Schedule | null = null; before !== smallest;) {
     before = smallest;
     // Try removing all parts at once, then each half, each quarter, and finally each single part.
     for (const way of ways)
       for (let count = way.parts(smallest); count > 0; count = count === 1 ? 0 : Math.ceil(count / 2))
-        for (let from = 0; from < way.parts(smallest); ) {
+        for (let from = 0; from < way.parts(smallest);) {
           const starts = Array.from({ length: atOnce }, (_, i) => from + i * count);
           const some = starts.filter((start) => start < way.parts(smallest));
           const taken = await take(some.map((start) => way.without(smallest, start, count)));

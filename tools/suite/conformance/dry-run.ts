@@ -13,7 +13,7 @@ import { parseTargets } from '../../lab/targets/targets.ts';
 import { readPlan } from '../../lab/upgrade/plan-file.ts';
 import { readCheckedCluster } from '../user-cluster/checked-cluster.ts';
 import { type DefinedScenario, cucumberPathsOf } from '../report/scenarios/scenario-ids.ts';
-import type { ISupportCodeLibrary } from './runner/cucumber.ts';
+import type { ISupportCodeLibrary } from '@cucumber/cucumber/api';
 import { assertValidRequest, type ConformanceRequest, effectiveTagExpression } from './request.ts';
 import { type DescribedScenario, describeScenarios } from './selection/describe.ts';
 import { misplacedStepErrors, stepErrorText } from './selection/scenario-mistakes.ts';

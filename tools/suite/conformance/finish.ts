@@ -12,7 +12,6 @@ import { knownFailingText } from './verdict/expected-failures.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { resultText } from '../../base/text/result.ts';
 import { conformanceResult } from './output/result.ts';
 

@@ -4,7 +4,6 @@ import type { ScenarioResult } from '../report/types.ts';
 import type { ConformanceRequest } from './request.ts';
 import { runConformance } from './run.ts';
 import type { Screen } from './output/screen.ts';
-import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
 interface RunOptions

@@ -49,7 +49,6 @@ import {
   selectScenarios,
 } from './selection/select-scenarios.ts';
 import { renderUnmatchedStep } from './steps/wrong-steps.ts';
-import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { type LockedResultFolder, lockResultFolder } from '../../lab/machine/held-folder.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { assertSimulatable } from '../../lab/host/simulated/build.ts';

@@ -7,7 +7,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { stringify } from 'yaml';
-import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';

@@ -8,8 +8,8 @@ const candidate = fc.record({
   facets: fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'), { minLength: 1 }),
 });
 
-test('the chosen candidates fit the budget, and every candidate is either chosen or left out', () => {
-  fc.assert(
+test('the chosen candidates fit the budget, and every candidate is either chosen or left out', async () => {
+  await fc.assert(
     fc.property(fc.array(candidate, { maxLength: 20 }), fc.integer({ min: 0, max: 200 }), (candidates, budget) => {
       const { chosen, leftOut } = selectCoverageWithinBudget(candidates, budget);
       const spent = chosen.reduce((sum, { seconds }) => sum + seconds, 0);

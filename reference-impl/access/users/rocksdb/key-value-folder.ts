@@ -105,7 +105,7 @@ export class RocksDbFolder {
 }
 
 function writeDurably(file: DiskFile, bytes: Buffer, position: number): void {
-  for (let done = 0; done < bytes.length; ) {
+  for (let done = 0; done < bytes.length;) {
     done += file.write(bytes, done, bytes.length - done, position + done);
   }
   file.sync();

@@ -17,7 +17,7 @@ async function slaveOf({ address }: LiveSettingsBroker) {
   /** The body size of each frame. 0 is a heartbeat. */
   const frames: number[] = [];
   let received = Buffer.alloc(0);
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer) => {
     received = Buffer.concat([received, chunk]);
     while (received.length >= headerBytes) {
       const size = received.readInt32BE(8);

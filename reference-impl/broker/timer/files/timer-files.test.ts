@@ -36,7 +36,7 @@ function hang(files: TimerFiles, from: number, to: number): void {
 /** The commit log offsets of a slot's messages, newest first. */
 function placesIn({ wheel, units }: TimerFiles, ms: number): number[] {
   const places: number[] = [];
-  for (let pos = wheel.lastPos(ms); pos >= 0; ) {
+  for (let pos = wheel.lastPos(ms); pos >= 0;) {
     const unit = units.read(pos)!;
     places.push(unit.physicalOffset);
     pos = unit.prevPos;

@@ -26,9 +26,9 @@ for (const { name, version, hex } of readGolden('client/send.json')) {
   }
 }
 
-test('numeric header fields accept only plain decimal integers', () => {
+test('numeric header fields accept only plain decimal integers', async () => {
   const fields = encodeSendMessageV2({ ...decodeSendMessage(310, null), topic: 'T' }, 'b');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.maxSafeInteger(), (value) => {
       assert.equal(decodeSendMessage(310, { ...fields, g: String(value) }).bornTimestamp, value);
     }),

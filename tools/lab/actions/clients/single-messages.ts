@@ -1,6 +1,5 @@
 import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.ts';
 import { awaitOffsetsOnSlaves } from '../../assertions/metadata/consumer-offsets.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import {

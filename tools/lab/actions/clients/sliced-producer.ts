@@ -1,7 +1,6 @@
 import { createAddressBook } from '../../../../reference-impl/base/address.ts';
 import { labClientOptions } from '../../cluster/client-options.ts';
 import { createLink } from '../../network/link.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { discardEvent } from '../../run/timeline.ts';
 import { until } from '../../../base/waiting/until.ts';

@@ -31,7 +31,7 @@ export class UnreplicatedWrites {
     const look = async () => (await fetchEpochHistories(this.#trial, [master]))[0]!;
     let seen = await look();
     // The lab's own traffic sets the pace, so the deadline applies to each part, and not to the whole.
-    for (const end = seen.maxOffset + bytes; seen.maxOffset < end; ) {
+    for (const end = seen.maxOffset + bytes; seen.maxOffset < end;) {
       const from = seen.maxOffset;
       seen = await until(
         `the log of ${master.name} grows`,

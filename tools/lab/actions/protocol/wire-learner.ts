@@ -77,7 +77,7 @@ export class WireLearner implements AsyncDisposable {
     const socket = connect({ host, port });
     this.#socket = socket;
     socket.on('error', (error) => (this.#failure = error));
-    socket.on('data', (chunk) => this.#read(chunk));
+    socket.on('data', (chunk: Buffer) => this.#read(chunk));
     await once(socket, 'connect');
     const hello = Buffer.alloc(16);
     hello.writeInt32BE(handshakeState, 0);

@@ -4,7 +4,6 @@ import { buildSendRequest } from '../../../../reference-impl/client/send-request
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { violationsFromRows } from '../../judge/history/ledger.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';

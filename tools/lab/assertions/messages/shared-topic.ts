@@ -1,6 +1,5 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ScenarioError } from '../../../base/errors.ts';
 import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import type { Violation } from '../../judge/history/ledger.ts';

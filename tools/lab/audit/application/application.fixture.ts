@@ -5,7 +5,6 @@ import { startTestBroker } from '../../../../reference-impl/broker/test-broker.f
 import { startTestNamesrv } from '../../../../reference-impl/namesrv/test-namesrv.fixture.ts';
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { ApplicationServers } from './servers.ts';
 
 /**

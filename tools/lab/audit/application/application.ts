@@ -2,7 +2,6 @@
 // so it knows the correct response to each request.
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { ApplicationConsumer, subscribedTags } from './consumer.ts';
 import { awaitEqual, expectEqual } from './expectations.ts';

@@ -1,12 +1,6 @@
 /** An action or observation of the lab. Each is one line of `timeline.ndjson`, preceded by `atMs`. */
 export type TimelineEvent =
-  | FaultEvent
-  | ProcessEvent
-  | LinkEvent
-  | RouteEvent
-  | ControllerRecordEvent
-  | MasterClaimEvent
-  | OperatorRequestEvent;
+  FaultEvent | ProcessEvent | LinkEvent | RouteEvent | ControllerRecordEvent | MasterClaimEvent | OperatorRequestEvent;
 
 /** The lab is about to inject a fault into a server, or has cleared it. `fault` is a name from the table of faults. */
 export interface FaultEvent {

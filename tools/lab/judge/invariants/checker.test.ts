@@ -23,8 +23,8 @@ const without = (rows: readonly Delivery[], { key }: SendAttempt) => rows.filter
 const lastAcknowledged = (attempts: readonly SendAttempt[]) =>
   attempts.findLast(({ outcome }) => outcome === 'SEND_OK')!;
 
-test('a correct run has no violations, with or without loss windows', () => {
-  fc.assert(
+test('a correct run has no violations, with or without loss windows', async () => {
+  await fc.assert(
     fc.property(runs, fc.boolean(), ({ seed, messages }, lenient) => {
       const evidence = run(seed, messages);
       assert.deepEqual(checkMessages(evidence, lenient ? [{ afterMs: -Infinity, untilMs: Infinity }] : []), []);
@@ -32,8 +32,8 @@ test('a correct run has no violations, with or without loss windows', () => {
   );
 });
 
-test('a message missing from an in-sync slave is a violation, even if the master has it', () => {
-  fc.assert(
+test('a message missing from an in-sync slave is a violation, even if the master has it', async () => {
+  await fc.assert(
     fc.property(runs, ({ seed, messages }) => {
       const evidence = run(seed, messages);
       const { key } = lastAcknowledged(evidence.sends);

@@ -23,7 +23,7 @@ function sees(
   check: (attempts: SendAttempt[], log: Delivery[]) => { text: string }[],
   breakIt: (attempts: SendAttempt[], log: Delivery[]) => string,
 ): void {
-  fc.assert(
+  await fc.assert(
     fc.property(runs, ({ seed, messages }) => {
       const { attempts, log } = correctRun(seed, messages);
       assert.deepEqual(check(attempts, log), []);
@@ -141,8 +141,8 @@ test('a message stored without an acknowledgement is exempt from the order check
   );
 });
 
-test('a send without a response counts as recovered if its message is in the log', () => {
-  fc.assert(
+test('a send without a response counts as recovered if its message is in the log', async () => {
+  await fc.assert(
     fc.property(runs, ({ seed, messages }) => {
       const { attempts, log } = correctRun(seed, messages);
       const stored = new Set(log.map((row) => row.key));

@@ -33,9 +33,9 @@ test("every replica's log must contain the acknowledged messages from its start 
   assert.deepEqual(check(replica(2, lacking, physicalOffset + 1)), []);
 });
 
-test('two masters in one epoch, and a decreasing epoch, are reported', () => {
+test('two masters in one epoch, and a decreasing epoch, are reported', async () => {
   const epochs = fc.array(fc.integer({ min: 0, max: 3 }), { minLength: 2, maxLength: 50 });
-  fc.assert(
+  await fc.assert(
     fc.property(epochs, (steps) => {
       let masterEpoch = 1;
       const observations = steps.map((step, seenMs) => {

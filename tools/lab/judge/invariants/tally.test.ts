@@ -4,9 +4,9 @@ import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { correctRun } from './correct-run.fixture.ts';
 import { LedgerTally } from './tally.ts';
 
-test('a tally matches a scan of all rows, whether acknowledgements or deliveries arrive first', () => {
+test('a tally matches a scan of all rows, whether acknowledgements or deliveries arrive first', async () => {
   const runs = fc.record({ seed: fc.integer(), read: fc.nat(100), deliveredFirst: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(runs, ({ seed, read, deliveredFirst }) => {
       const { attempts, log } = correctRun(seed, 60);
       const deliveries = log.slice(0, read);

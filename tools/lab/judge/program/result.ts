@@ -112,10 +112,7 @@ export const consumerDoubtKinds = [
   'late',
 ] as const;
 type CountedDoubt =
-  | (typeof consumerDoubtKinds)[number]
-  | 'unchecked-transactions'
-  | 'partly-sent'
-  | 'forgotten-commits';
+  (typeof consumerDoubtKinds)[number] | 'unchecked-transactions' | 'partly-sent' | 'forgotten-commits';
 
 /** Returns a list with one doubt about `count` messages, or an empty list if `count` is 0. */
 export function countedDoubt(kind: CountedDoubt, count: number): Doubt[] {

@@ -88,7 +88,7 @@ const anyStep = fc.oneof(
 );
 
 test('every byte arrives once and in order while toxics are added, changed and removed', async () => {
-  const carries = fc.asyncProperty(fc.array(anyStep, { maxLength: 30 }), async (steps) => {
+  const carries = fc.property(fc.array(anyStep, { maxLength: 30 }), async (steps) => {
     using pair = await openPair();
     const { proxy, client, service } = pair;
     const arrived = allFrom(service);

@@ -1,7 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { listText } from '../../../base/text/list.ts';
 import { LoadAwareDeadline } from '../../../base/waiting/load-aware-deadline.ts';

@@ -1,7 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import type { RemotingCommand } from '../../../../reference-impl/remoting/types.ts';
-import type { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { plannedAddress } from '../../cluster/plan-servers.ts';
 import { reservePort } from '../../machine/ports.ts';

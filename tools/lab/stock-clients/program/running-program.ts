@@ -2,7 +2,6 @@ import path from 'node:path';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { brokerConfig } from '../../../../reference-impl/config/broker.ts';
 import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ProcessExit, ProgramError } from '../../../base/errors.ts';
 import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
 import { labClientOptions } from '../../cluster/client-options.ts';

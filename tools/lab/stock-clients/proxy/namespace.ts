@@ -3,7 +3,6 @@
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ProcessExit, Unsupported } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { temporaryFolder } from '../../machine/folders.ts';

@@ -1,4 +1,3 @@
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { seededRandom } from '../../../../reference-impl/base/random.ts';
 import { createOperator, type BaseClientOptions } from '../../../../reference-impl/client/operator.ts';
 import { JsonLinesWriter } from '../line-file.ts';

@@ -101,7 +101,7 @@ async function* readWithoutSkips(
   address: string,
   range: QueueRange,
 ): ReturnType<Operator['readQueue']> {
-  for (let { fromOffset } = range, hasSkipped = true; hasSkipped; ) {
+  for (let { fromOffset } = range, hasSkipped = true; hasSkipped;) {
     hasSkipped = false;
     for await (const some of operator.readQueue(address, { ...range, fromOffset })) {
       fromOffset = Math.max(fromOffset, some.at(-1)?.queueOffset ?? 0) + 1;

@@ -3,7 +3,6 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
 import { type BaseClientOptions, createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import type { SendDestination } from '../../../../reference-impl/client/producer.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Delivery, SendAttempt } from '../../judge/history/ledger.ts';
 import { type BackgroundConsumerOptions, startBackgroundConsumer } from '../background-consumer.ts';

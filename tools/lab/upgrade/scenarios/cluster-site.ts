@@ -9,7 +9,6 @@ import type { TopologyGroup, Topology } from '../../settings/topology.ts';
 import type { UpgradePlan } from '../plan.ts';
 import { standaloneControllerOf, namesrvWithControllerKeys } from '../run/move-controller.ts';
 import { Site, type SiteMember } from '../site.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 
 const clusterName = 'switchlab';
 const firstController = 'controller-0';

@@ -42,15 +42,7 @@ const deletedMessages = (step: StepContext) =>
   discardedGroup(step) !== undefined && restored(step) === null ? t`The group's messages are deleted.` : undefined;
 
 type StoreVerb =
-  | 'keep'
-  | 'clear'
-  | 'delete'
-  | 'copy'
-  | 'seed'
-  | 'convert'
-  | 'unconvert'
-  | 'set backup aside'
-  | 'set leftovers aside';
+  'keep' | 'clear' | 'delete' | 'copy' | 'seed' | 'convert' | 'unconvert' | 'set backup aside' | 'set leftovers aside';
 
 export const storeVerbs: VerbDefinitions<StoreVerb> = {
   keep: {

@@ -173,11 +173,11 @@ function lossesOf(now: Snapshot, scope: ConditionScope, unreachable: Unreachable
   ];
 }
 
-test('missing data and unreachable servers never turn an answer into yes', () => {
+test('missing data and unreachable servers never turn an answer into yes', async () => {
   const held = new Set<string>();
   const turned = new Map<string, string>();
   const cases = fc.tuple(complete, scopes, fc.constantFrom(...unreachables), fc.nat());
-  for (const [whole, wholeScope, unreachable, pick] of fc.sample(cases, { seed: 1, numRuns: 200 })) {
+  for (const [whole, wholeScope, unreachable, pick] of await fc.sample(cases, { seed: 1, numRuns: 200 })) {
     const first = lossesOf(whole, wholeScope, unreachable);
     const [, partial, partialScope] = first[pick % first.length]!;
     const second = lossesOf(partial, partialScope, unreachable);

@@ -279,9 +279,7 @@ export interface PublishedPort extends FileLocation {
  * local ownership does not apply in containers, as on Docker Desktop.
  */
 export type FolderOwner =
-  | 'absent'
-  | 'unknown'
-  | { readonly user: number; readonly group: number; readonly mode: number };
+  'absent' | 'unknown' | { readonly user: number; readonly group: number; readonly mode: number };
 
 export interface Mount extends FileLocation {
   /** A host path, or the name of a volume or ConfigMap. */

@@ -75,9 +75,9 @@ const folders: Record<string, fc.Arbitrary<Record<string, string>>> = {
 };
 
 for (const [kind, files] of Object.entries(folders))
-  test(`generated ${kind} are checked or refused, and nothing else is thrown`, () =>
-    fc.assert(
-      fc.asyncProperty(files, async (contents) => {
+  test(`generated ${kind} are checked or refused, and nothing else is thrown`, async () =>
+    await fc.assert(
+      fc.property(files, async (contents) => {
         await using folder = await folderWith(contents);
         allowingSetupErrors(() => {
           const { clusters, deployment } = readDeploymentIn(folder.base, { paths: ['.'] });
@@ -88,7 +88,7 @@ for (const [kind, files] of Object.entries(folders))
       runs(25),
     ));
 
-test('generated YAML stays within the limits of nesting and expansion', () => {
+test('generated YAML stays within the limits of nesting and expansion', async () => {
   const aliases = multiplied((name, copies) => `${name}: &${name} [${copies.map((copy) => `*${copy}`).join(', ')}]`);
   const merges = multiplied(
     (name, copies) => `${name}: &${name} {k: {<<: [${copies.map((copy) => `*${copy}`).join(', ')}]}}`,
@@ -97,7 +97,7 @@ test('generated YAML stays within the limits of nesting and expansion', () => {
     yaml,
     fc.oneof(aliases, merges).map((text) => `v0: &v0 {k: 1}\n${text}`),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       allowingSetupErrors(() => parseYaml(text, z.unknown(), 'generated.yaml'));
       const trees = readYamlTrees(text);
@@ -112,9 +112,9 @@ test('generated YAML stays within the limits of nesting and expansion', () => {
   );
 });
 
-test('generated variables stay within the limit of expansion', () => {
+test('generated variables stay within the limit of expansion', async () => {
   const variables = multiplied((name, copies) => `${name}=${copies.map((copy) => `$${copy}`).join('')}`);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         shell,

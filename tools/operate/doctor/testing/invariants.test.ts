@@ -37,7 +37,7 @@ test('every input file is checked, or listed with a reason, and one that starts 
   const noise = fc.oneof(fc.string(), fc.constantFrom('a: 1\n', 'services:\n  db: { image: redis }\n', '# rocketmq\n'));
   const file = fc.record({ name, text: fc.oneof(noise, fc.constantFrom(...foreignStarts)) });
   return fc.assert(
-    fc.asyncProperty(fc.uniqueArray(file, { selector: (pair) => pair.name[1], maxLength: 6 }), async (more) => {
+    fc.property(fc.uniqueArray(file, { selector: (pair) => pair.name[1], maxLength: 6 }), async (more) => {
       const files = {
         'broker.conf': single,
         ...Object.fromEntries(more.map((pair) => [pair.name.join(''), pair.text])),
@@ -104,7 +104,7 @@ test('nothing is an error for being absent while a start command is unresolved, 
       .map((text) => ({ 'run.sh': `${files['run.sh']}${text}\n` }));
     const inFile = fc.tuple(word, fc.constantFrom(...foreignStarts)).map(([name, text]) => ({ [name]: text }));
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.oneof(inScript, inFile), { minLength: 1, maxLength: 2 }), async (more) => {
+      fc.property(fc.array(fc.oneof(inScript, inFile), { minLength: 1, maxLength: 2 }), async (more) => {
         const { errors, offers } = await check(Object.assign({}, files, ...more) as Files);
         assert.deepEqual({ errors, offers }, { errors: [], offers: 1 });
       }),
@@ -127,7 +127,7 @@ test('a value that passes through a program is never certain, however it is spel
     word.map((program) => `${program} --in-place=FILE`),
   );
   await fc.assert(
-    fc.asyncProperty(platform, edit, fc.stringMatching(/^[\w%+~^]{1,12}$/), async (on, command, marker) => {
+    fc.property(platform, edit, fc.stringMatching(/^[\w%+~^]{1,12}$/), async (on, command, marker) => {
       const before = (file: string) =>
         command
           .replaceAll('FILE', file)
@@ -170,16 +170,12 @@ test("the command that reads a file decides its role, whatever the file's name a
     .map((parts) => parts.join(''));
   const text = fc.constantFrom(single, 'kvConfigPath=/data/kv\n', 'controllerDLegerGroup=g\n', 'listenPort=1234\n');
   return fc.assert(
-    fc.asyncProperty(
-      fc.constantFrom(...Object.values(platforms)),
-      fc.record({ role, name, text }),
-      async (on, server) => {
-        const { read } = await check(on(server));
-        const found = read.deployment.files.map((file) => [file.role, file.facts.pairs[0]?.key]);
-        assert.deepEqual(found, [[server.role, server.text.split('=')[0]]]);
-        assert.deepEqual(read.leftOut, []);
-      },
-    ),
+    fc.property(fc.constantFrom(...Object.values(platforms)), fc.record({ role, name, text }), async (on, server) => {
+      const { read } = await check(on(server));
+      const found = read.deployment.files.map((file) => [file.role, file.facts.pairs[0]?.key]);
+      assert.deepEqual(found, [[server.role, server.text.split('=')[0]]]);
+      assert.deepEqual(read.leftOut, []);
+    }),
     { numRuns: 60 },
   );
 });

@@ -73,7 +73,7 @@ const damagedLog = (name: string, real: readonly string[]) =>
 test('for randomly corrupted logs, explain either produces a report or throws a SetupError', async () => {
   const damagedClusters = clusters.map((logs) => fc.tuple(...logs.map(({ name, lines }) => damagedLog(name, lines))));
   let incidents = 0;
-  const property = fc.asyncProperty(fc.oneof(...damagedClusters), async (logs) => {
+  const property = fc.property(fc.oneof(...damagedClusters), async (logs) => {
     await using folder = await temporaryFolder();
     for (const { name, bytes } of logs) {
       mkdirSync(path.dirname(path.join(folder.path, name)), { recursive: true });

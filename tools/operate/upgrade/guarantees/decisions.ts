@@ -3,7 +3,7 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { requiredMinInSyncReplicas } from '../../../lab/upgrade/script/synchronous-replication.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { threeReplicaCaveat, twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
-import type { UpgradeInput } from '../plan/fit.ts';
+import type { UpgradeInput } from '../site/server.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { AcceptableRisk } from './acceptance.ts';
 import { guaranteeDescriptions } from './guarantees.ts';

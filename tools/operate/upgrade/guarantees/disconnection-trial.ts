@@ -5,7 +5,6 @@
 import { mkdirSync } from 'node:fs';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { type Settings, isSettingTrue } from '../../../base/input/settings-file.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { isLabBug } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { PinnedProducer } from '../../../lab/actions/clients/pinned-producer.ts';

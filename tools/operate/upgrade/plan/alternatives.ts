@@ -4,7 +4,7 @@ import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { settingsOfConfFile, type UpgradeInput } from './fit.ts';
+import { settingsOfConfFile, type UpgradeInput } from '../site/server.ts';
 import { rollbackLimitText } from './goal-text.ts';
 import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 

@@ -9,15 +9,8 @@ import {
   demonstratesHarm,
   readPlanForCluster,
 } from '../../../lab/upgrade/plan-file.ts';
-import {
-  type PlanFit,
-  planFitOf,
-  closestPlanFit,
-  pluralRoleNames,
-  planScopeOf,
-  type UpgradeInput,
-  settingsOfConfFile,
-} from './fit.ts';
+import { type PlanFit, planFitOf, closestPlanFit, pluralRoleNames, planScopeOf } from './fit.ts';
+import { type UpgradeInput, settingsOfConfFile } from '../site/server.ts';
 import { goalText, otherPlansText } from './goal-text.ts';
 import { alternativesAdvice } from './alternatives.ts';
 import { nameableServersOf } from './nameable-servers.ts';

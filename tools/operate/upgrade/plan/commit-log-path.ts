@@ -2,7 +2,8 @@ import { gte, lt } from 'semver';
 import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { isStoreInHome, knownHomeOf } from '../site/store-in-home.ts';
-import { planScopeOf, type UpgradeInput } from './fit.ts';
+import { planScopeOf } from './fit.ts';
+import type { UpgradeInput } from '../site/server.ts';
 
 /**
  * Since this release, the commit log defaults to a folder under `storePathRootDir`. Before, the default was under the

@@ -8,8 +8,7 @@ import { goesBack, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import { isElectedBroker } from '../site/present-releases.ts';
-import type { DeployedServer } from '../site/server.ts';
-import { settingsOfConfFile, type UpgradeInput } from './fit.ts';
+import { type DeployedServer, settingsOfConfFile, type UpgradeInput } from '../site/server.ts';
 
 const runningGroupsOf = (servers: readonly DeployedServer[]): Map<string, DeployedServer[]> =>
   Map.groupBy(

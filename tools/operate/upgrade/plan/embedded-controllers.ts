@@ -6,8 +6,7 @@ import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import { parseAddress } from '../../../model/deployment/host.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { hostOf } from '../site/joining.ts';
-import type { DeployedServer } from '../site/server.ts';
-import { settingsOfConfFile } from './fit.ts';
+import { type DeployedServer, settingsOfConfFile } from '../site/server.ts';
 
 export const embedsController = (file: ConfFile): boolean =>
   isSettingTrue(settingsOfConfFile(file).enableControllerInNamesrv);

@@ -1,7 +1,6 @@
 import { lt } from 'semver';
 import { currentLanguage, t } from '../../../base/text/language.ts';
 import type { Role } from '../../../lab/settings/role.ts';
-import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import {
   brokerFacts,
@@ -18,7 +17,7 @@ import {
   whyControllersCannotMove,
   whyAddedFilesDoNotFit,
 } from '../site/joining.ts';
-import type { DeployedServer } from '../site/server.ts';
+import { type DeployedServer, settingsOfConfFile, type UpgradeInput } from '../site/server.ts';
 import { hasNothingToDo, remainingPlan, whyGroupsDoNotFit } from './difference.ts';
 import { whyControllersCannotBeEmbedded } from './embedded-controllers.ts';
 import type { PlannedFiles } from './new-files.ts';
@@ -37,14 +36,6 @@ export interface PlanFit {
 }
 
 const alreadyDone = 'it has nothing to do.';
-
-export interface UpgradeInput {
-  readonly servers: readonly DeployedServer[];
-  readonly from: Target;
-  readonly to: Target;
-  /** The groups that `--group` names. */
-  readonly groups?: readonly string[] | undefined;
-}
 
 export function planFitOf(whole: UpgradePlan, upgrade: UpgradeInput): PlanFit {
   const { servers, from, to } = upgrade;
@@ -180,8 +171,4 @@ function factsOf(servers: readonly DeployedServer[], controllersJoin: boolean, f
     ),
     joining: joining.map(factsOfBroker),
   };
-}
-
-export function settingsOfConfFile({ facts }: DeployedServer['file']): Settings {
-  return Object.fromEntries(facts.pairs.map(({ key, value }) => [key, value]));
 }

@@ -3,8 +3,7 @@ import { SetupError } from '../../../base/errors.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { type RefusedSetting, refusedSettings } from '../../../lab/targets/refused-settings.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import type { UpgradeInput } from './fit.ts';
-import type { DeployedServer } from '../site/server.ts';
+import type { DeployedServer, UpgradeInput } from '../site/server.ts';
 
 interface Refused {
   readonly file: ConfFile;

@@ -9,7 +9,7 @@ import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts'
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { issuesOfLaterReleases } from '../../doctor/releases/compared-releases.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
-import type { UpgradeInput } from './fit.ts';
+import type { UpgradeInput } from '../site/server.ts';
 import {
   advisedSettingsOf,
   asControllerModeDeployment,

@@ -31,7 +31,6 @@ import type { DeployedServer } from '../site/server.ts';
 import { doctorNotes, type UserFiles } from './notes/doctor-notes.ts';
 import { checkUserStores, copyUserStores } from '../stores/user-stores.ts';
 import { prepareUserSite, type UserSite } from '../site/user-site.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { createScratchFolder, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
 import { type RehearsalEvidence, judgeRehearsal, rehearsalHistories } from './result/history-verdict.ts';
 import { UpgradeRun } from '../../../lab/upgrade/upgrade-run.ts';

@@ -7,7 +7,7 @@ import { type RollbackWarning, rollbackWarningsOf } from './warnings/rollback-wa
 import { distinctByJson, type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type TaskSection, platformOfMember, type PlatformTask, taskTitles } from '../platforms/platform.ts';
-import type { UpgradeInput } from '../plan/fit.ts';
+import type { UpgradeInput } from '../site/server.ts';
 import {
   addedIssuesOf,
   addedIssueTexts,

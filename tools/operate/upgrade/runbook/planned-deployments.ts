@@ -3,7 +3,7 @@ import { groupsOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import type { UpgradeInput } from '../plan/fit.ts';
+import type { UpgradeInput } from '../site/server.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { endsUpgraded, runsAtEnd } from '../plan/steps-on.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';

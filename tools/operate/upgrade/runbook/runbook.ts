@@ -12,7 +12,7 @@ import { type Outage, outagesOf, areAllGroupsDownAtOnce } from './outages.ts';
 import type { PlanResult } from '../../../lab/upgrade/run/plan-result.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import type { UpgradeInput } from '../plan/fit.ts';
+import type { UpgradeInput } from '../site/server.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
 import { buildHostTable } from './pages/host-table.ts';

@@ -4,9 +4,8 @@ import type { UpgradeSide } from '../../../lab/upgrade/plan.ts';
 import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { releaseOfFolder, releaseOfImage } from '../../../model/deployment/platforms/image.ts';
-import { settingsOfConfFile } from '../plan/fit.ts';
+import { type DeployedServer, settingsOfConfFile } from './server.ts';
 import { workloadImage } from '../platforms/images.ts';
-import type { DeployedServer } from './server.ts';
 
 /** The release that a server's image tag or start file names. */
 export function releaseInFiles({ container, file: { facts } }: DeployedServer): string | null {

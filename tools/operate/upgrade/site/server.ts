@@ -1,3 +1,5 @@
+import type { Settings } from '../../../base/input/settings-file.ts';
+import type { Target } from '../../../lab/targets/target.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../lab/settings/role.ts';
 import type { ServerContainer } from '../platforms/containers.ts';
@@ -42,4 +44,16 @@ export interface DeployedServer extends ServerIdentity {
   readonly runs?: UpgradeSide;
   /** For a broker of an added group, the group that it replaces; otherwise null. */
   readonly replaces: string | null;
+}
+
+export interface UpgradeInput {
+  readonly servers: readonly DeployedServer[];
+  readonly from: Target;
+  readonly to: Target;
+  /** The groups that `--group` names. */
+  readonly groups?: readonly string[] | undefined;
+}
+
+export function settingsOfConfFile({ facts }: DeployedServer['file']): Settings {
+  return Object.fromEntries(facts.pairs.map(({ key, value }) => [key, value]));
 }

@@ -16,7 +16,7 @@ import { Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { settingChangesInCopy, type SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import { withoutAccessControl, type SiteAccess } from './access/site-access.ts';
 import { namesrvsOfNewControllers } from '../plan/embedded-controllers.ts';
-import { settingsOfConfFile } from '../plan/fit.ts';
+import { type DeployedServer, settingsOfConfFile } from './server.ts';
 import {
   namesrvsForControllers,
   planAddsControllers,
@@ -25,10 +25,8 @@ import {
 } from './joining.ts';
 import { reserveLabAddresses } from './lab-addresses.ts';
 import { pathInRehearsal, rewriteConfig, needsFreePort } from './rewrite.ts';
-import type { DeployedServer } from './server.ts';
 import { plaintextSiteTls, type SiteTls } from './tls/site-tls.ts';
 import { userPathTranslator } from '../platforms/user-paths.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { Platform } from '../platforms/platform.ts';
 import { restartPatternOf } from '../plan/restarts.ts';
 import { platformsOf } from '../platforms/platform-of.ts';

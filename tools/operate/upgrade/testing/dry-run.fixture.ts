@@ -1,6 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { rehearse } from '../rehearsal/rehearse.ts';
 import type { RehearseArguments } from '../rehearsal/request.ts';

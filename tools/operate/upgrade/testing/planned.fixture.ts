@@ -6,11 +6,10 @@ import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { type InitialMasters, expandPlanToScript, expectedMasters } from '../../../lab/upgrade/script/script.ts';
 import { writeFiles } from './containers.fixture.ts';
-import type { UpgradeInput } from '../plan/fit.ts';
+import type { DeployedServer, UpgradeInput } from '../site/server.ts';
 import { runningRelease } from '../site/running-release.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { sampleServers } from './samples.fixture.ts';
-import type { DeployedServer } from '../site/server.ts';
 import { prepareUserSite } from '../site/user-site.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan.ts';
 

@@ -35,7 +35,7 @@ function assertNothingGuessed(site: GeneratedSite, page: string, newImage: strin
 
 test('a command is printed only if all of its inputs were read; otherwise a decision says how to give them', async () => {
   const outcomes = new Set<string>();
-  const property = fc.asyncProperty(generatedSites, fc.boolean(), async (site, namesImage) => {
+  const property = fc.property(generatedSites, fc.boolean(), async (site, namesImage) => {
     const hasContainers = site.platform !== 'script' && site.platform !== 'configurations';
     const newImage = namesImage && hasContainers && site.hasCommand ? 'example.com/own/rocketmq-server:new' : null;
     const images = newImage === null ? {} : { [site.image]: newImage };

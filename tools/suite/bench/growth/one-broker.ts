@@ -5,7 +5,6 @@ import { plannedAddress } from '../../../lab/cluster/plan-servers.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { serverCpuSeconds } from '../../../lab/machine/process-stat.ts';
 import type { LabProcess } from '../../../lab/machine/processes.ts';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { readTopology } from '../../../lab/settings/topology.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';

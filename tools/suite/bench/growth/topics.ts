@@ -1,5 +1,4 @@
 import { setTimeout } from 'node:timers/promises';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
 import { type GrowthTable, type GrowthRow, type BenchBroker, prepareBroker } from './one-broker.ts';
 

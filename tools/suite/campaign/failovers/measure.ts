@@ -61,7 +61,7 @@ export async function measureFailovers(
   const build = buildOf(options);
   const published = profile === 'documented' ? recordedFailovers().filter(hasCurrentFault) : [];
   const postponed = new Set<FailoverEventName>();
-  for (let fruitless = 0; ; ) {
+  for (let fruitless = 0; ;) {
     const measured = readMeasuredClusters(folder).filter(
       ({ origin }) => origin.target === options.target && origin.profile === profile,
     );

@@ -3,7 +3,6 @@ import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { countWithNoun } from '../../../base/text/units.ts';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
 import { readInventory } from '../../../lab/host/simulated/inventory.ts';

@@ -1,6 +1,6 @@
 import { threadSimulatorState, type Simulator } from '../../../lab/host/simulated/simulator.ts';
 import { type RunSettings, type ScenarioSettings, settingsToEnv } from '../../../lab/settings/run-settings.ts';
-import { runCucumber } from '../../conformance/runner/cucumber.ts';
+import { runCucumber } from '@cucumber/cucumber/api';
 import { nullStream } from '../../conformance/runner/silent.ts';
 import { cucumberEnvironment, loadSteps, runConfigurationOf } from '../../conformance/runner/step-library.ts';
 import { CucumberMessageCollector } from '../../report/messages.ts';

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { scenarioLocationKey } from '../../../lab/settings/endings.ts';
 import { CucumberMessageCollector } from '../../report/messages.ts';
 import { cucumberPathsOf } from '../../report/scenarios/scenario-ids.ts';
-import { runCucumber } from './cucumber.ts';
+import { runCucumber } from '@cucumber/cucumber/api';
 import { guideScenariosToRunFirst, planScenarios, selectScenarios } from '../selection/select-scenarios.ts';
 import { nullStream } from './silent.ts';
 import { cucumberEnvironment, runConfigurationOf } from './step-library.ts';

@@ -1,5 +1,5 @@
 import { appendFileSync } from 'node:fs';
-import { runCucumber } from './cucumber.ts';
+import { runCucumber } from '@cucumber/cucumber/api';
 import type { Envelope } from '@cucumber/messages';
 import { tolerateClosedOutput } from '../../../lab/machine/closed-output.ts';
 import { settingsToEnv } from '../../../lab/settings/run-settings.ts';

@@ -2,7 +2,8 @@ import path from 'node:path';
 import { mergeTraits, prerequisites, type StepTraits } from '../../../lab/settings/step-traits.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { PlacedStep } from '../selection/step-fit.ts';
-import { DataTable, type ISupportCodeLibrary, loadConfiguration, loadSupport } from './cucumber.ts';
+import { DataTable } from '@cucumber/cucumber';
+import { type ISupportCodeLibrary, loadConfiguration, loadSupport } from '@cucumber/cucumber/api';
 import { moduleExtension, projectRoot } from '../../../base/paths/project-root.ts';
 
 /** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`. */

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { parse } from '@cucumber/tag-expressions';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
-import { loadConfiguration, loadSources } from '../runner/cucumber.ts';
+import { loadConfiguration, loadSources } from '@cucumber/cucumber/api';
 import { SetupError } from '../../../base/errors.ts';
 import { isMostlyWaitingScenario } from '../../../lab/settings/waiting.ts';
 import { type DefinedScenario, scenariosOfFile } from '../../report/scenarios/scenario-ids.ts';

@@ -7,7 +7,7 @@ import type { GroupMode } from '../../../lab/settings/step-traits.ts';
 import type { Topology } from '../../../lab/settings/topology.ts';
 import { countableServerKinds, parseServerPhrase, serverPhraseTexts } from '../../../lab/trial/who.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
-import type { ISupportCodeLibrary } from '../runner/cucumber.ts';
+import type { ISupportCodeLibrary } from '@cucumber/cucumber/api';
 import { stepsWithTraits } from '../runner/step-library.ts';
 import { type MisplacedStep, findMisplacedSteps, type PlacedStep } from '../selection/step-fit.ts';
 

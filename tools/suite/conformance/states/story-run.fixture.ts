@@ -11,7 +11,7 @@ import type { Topology } from '../../../lab/settings/topology.ts';
 import type { Trial } from '../../../lab/trial/trial.ts';
 import { resolveServers } from '../../../lab/trial/who.ts';
 import { verdictOfError } from '../../report/verdict-of-error.ts';
-import type { ISupportCodeLibrary } from '../runner/cucumber.ts';
+import type { ISupportCodeLibrary } from '@cucumber/cucumber/api';
 import { allSubjects, isAcceptedIn, misfitsIn, topologyOf } from './cells.fixture.ts';
 import { comparisons } from './stories.fixture.ts';
 import type { Stage, Story } from './story.fixture.ts';

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { type ISupportCodeLibrary, runCucumber } from '../runner/cucumber.ts';
+import { type ISupportCodeLibrary, runCucumber } from '@cucumber/cucumber/api';
 import type { Envelope, GherkinDocument, Pickle } from '@cucumber/messages';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { displayPath } from '../../../base/paths/user-folder.ts';

@@ -79,7 +79,7 @@ for (const name of testVariants([
   'timer-messages-dropped-after-three-tries',
   'empty-queue-file-hides-message',
 ]))
-  test(`one more missing message is a new failure, and so is an empty master: ${name}`, () => {
+  test(`one more missing message is a new failure, and so is an empty master: ${name}`, async () => {
     const { history, before, judged, gate, without } = recorded(name);
     assert.deepEqual([before.verdict, gate(before)], ['deviates', 0]);
     const { fates } = judgeHistory(history, auditChecks);
@@ -100,7 +100,7 @@ for (const name of testVariants([
         others[n],
       );
     });
-    fc.assert(property, { numRuns: 3, examples: [[0], [others.length - 1]] });
+    await fc.assert(property, { numRuns: 3, examples: [[0], [others.length - 1]] });
     const empty = without(fates.keys());
     assert.deepEqual([empty, judged(withoutQueue)].map(gate), [1, 1]);
     // Queue entries that point into other data do damage messages.

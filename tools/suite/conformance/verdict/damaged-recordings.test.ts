@@ -70,7 +70,7 @@ for (const kind of [
   'presence of scheduled',
   'program-traffic',
 ])
-  test(`a missing message never passes, unless an observed event allows it: ${kind}`, () => {
+  test(`a missing message never passes, unless an observed event allows it: ${kind}`, async () => {
     const cases = checks
       .filter(({ check }) => kindOf(check) === kind)
       .flatMap(({ run, check }) => foundKeys(check).map((key) => ({ run, key })));
@@ -85,10 +85,10 @@ for (const kind of [
       assert.equal(run.name, 'healthy-surviving-copy', key);
       assert.equal(damaged.messages!.allowed, judged(run, run.record.readings).messages!.allowed + 1);
     });
-    fc.assert(property, { numRuns: 12 });
+    await fc.assert(property, { numRuns: 12 });
   });
 
-test('a stored message that no consumer got never passes', () => {
+test('a stored message that no consumer got never passes', async () => {
   const { run, check, index } = stored;
   const keys = check.sends
     .filter(isReceipt)
@@ -98,7 +98,7 @@ test('a stored message that no consumer got never passes', () => {
     const deliveries = except(check.deliveries!, key);
     assert.equal(exitCode(run, run.record.readings.with(index, { ...check, deliveries })), 1);
   });
-  fc.assert(property, { numRuns: 12 });
+  await fc.assert(property, { numRuns: 12 });
 });
 
 test('a delivered message without an acknowledgement is reported once when it vanishes', () => {
@@ -174,12 +174,12 @@ test('a POP message that is not redelivered long after later ones is lost, even 
   assert.deepEqual([retried.verdict, lossOf(retried).answer, retried.messages!.lost], ['fail', 'yes', 1]);
 });
 
-test('a run never passes without the result of a selected scenario', () => {
+test('a run never passes without the result of a selected scenario', async () => {
   const results = runs.map((run) => judged(run, run.record.readings));
   const selected = results.map(scenarioIdentity);
   assert.equal(conformanceExitCode({ scenarios: results, selected, failOn: ['loss'] }), 0);
   const some = fc.subarray(results, { maxLength: results.length - 1 });
-  fc.assert(fc.property(some, (scenarios) => conformanceExitCode({ scenarios, selected }) === 2));
+  await fc.assert(fc.property(some, (scenarios) => conformanceExitCode({ scenarios, selected }) === 2));
 });
 
 test('a result lists the checks that had evidence, and is inconclusive without a required one', () => {

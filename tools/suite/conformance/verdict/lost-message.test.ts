@@ -160,7 +160,7 @@ const injection = fc.record({
 });
 
 test('a protected loss always ends with exit code 1 and a failure in junit.xml', async () => {
-  const property = fc.asyncProperty(injection, async ({ runId, lost, others, load, evidence, otherRun, isInRetry }) => {
+  const property = fc.property(injection, async ({ runId, lost, others, load, evidence, otherRun, isInRetry }) => {
     const injected = run(runId, new Map([...others, lost]), load, evidence);
     const index = runIds.indexOf(runId);
     const clean = { ...run(runId, new Map(), null, evidence)[index]!, verdict: otherRun ?? 'pass' };

@@ -4,7 +4,6 @@ import { parseFields } from '../../../../../reference-impl/remoting/bodies/field
 import { RequestCode } from '../../../../../reference-impl/remoting/codes.ts';
 import { decodeSendMessage } from '../../../../../reference-impl/remoting/commands/produce/send-message.ts';
 import type { RemotingCommand } from '../../../../../reference-impl/remoting/types.ts';
-import type { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import type { PlannedServer } from '../../../cluster/plan-servers.ts';
 import { reserveBrokerPort } from '../../../machine/ports.ts';
 import { type AddressMap, responseFlagBit } from '../../../network/address-rewrite.ts';

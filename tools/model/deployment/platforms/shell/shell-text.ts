@@ -47,7 +47,7 @@ export function readShell(script: string, firstLine = 1): ShellCommand[] {
 
 /** The parser stops at a stray token, as a template can have. What follows it is parsed as another part. */
 function* parsedParts(text: string): Generator<{ readonly offset: number; readonly written: WrittenCommand[] }> {
-  for (let offset = 0; offset < text.length; ) {
+  for (let offset = 0; offset < text.length;) {
     const script = parse(text.slice(offset));
     yield { offset, written: commandsIn(script, { isPiped: false }) };
     const stop = script.errors?.at(-1)?.pos;

@@ -68,7 +68,7 @@ export class ShellVariables {
   #expand(source: string, escapable: RegExp): ShellPiece {
     let text = '';
     let isUnresolved = false;
-    for (let at = 0; at < source.length; ) {
+    for (let at = 0; at < source.length;) {
       const next = source[at]!;
       if (next === '\\' && escapable.test(source[at + 1] ?? '')) {
         text += source[at + 1];

@@ -27,9 +27,7 @@ export interface StepCompletion {
 }
 
 export type NextStepDecision =
-  | Exclude<OperatorAction, WaitAction>
-  | Omit<WaitAction, 'waitedMs' | 'resync'>
-  | StepCompletion;
+  Exclude<OperatorAction, WaitAction> | Omit<WaitAction, 'waitedMs' | 'resync'> | StepCompletion;
 
 export function waitDecision(
   step: StoredStep,

@@ -3,9 +3,8 @@ import { settingsIgnoredByOwnServer } from '../../../doctor/releases/own-server.
 import type { DeploymentReading } from '../../../../model/deployment/read/read-deployment.ts';
 import type { UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { containerNotes, podsThatMustBeMaster } from '../../platforms/container-notes.ts';
-import type { UpgradeInput } from '../../plan/fit.ts';
+import type { DeployedServer, UpgradeInput } from '../../site/server.ts';
 import { liveSettingsNotes } from '../../site/live-settings.ts';
-import type { DeployedServer } from '../../site/server.ts';
 import { launchOf } from '../../platforms/launch.ts';
 
 /**

@@ -11,7 +11,8 @@ import { type Advice, adviceFor } from '../../../doctor/releases/advice.ts';
 import { graveIssues } from '../../../doctor/releases/severity.ts';
 import type { UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { listedReleases } from '../../../../model/known-issues/apache-releases.ts';
-import { planFitOf, type UpgradeInput } from '../../plan/fit.ts';
+import { planFitOf } from '../../plan/fit.ts';
+import type { UpgradeInput } from '../../site/server.ts';
 import {
   deploymentsForIssueComparison,
   deploymentsBeforeAndAfter,

@@ -1,6 +1,6 @@
 import { t } from '../../../../base/text/language.ts';
 import { initialSide, type UpgradePlan } from '../../../../lab/upgrade/plan.ts';
-import type { UpgradeInput } from '../../plan/fit.ts';
+import type { UpgradeInput } from '../../site/server.ts';
 import { releaseInFiles } from '../../site/present-releases.ts';
 import { isReleaseAssumed } from '../../site/running-release.ts';
 

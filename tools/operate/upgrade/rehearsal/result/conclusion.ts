@@ -22,14 +22,7 @@ export interface GoAheadConclusion extends Verdict {
  * - `deviates`: a check failed because of a known issue that is not accepted.
  */
 export type RehearsalOutcome =
-  | 'not run'
-  | 'unfinished'
-  | 'failed'
-  | 'weakened'
-  | 'stalled'
-  | 'deviates'
-  | 'lossy'
-  | 'passed';
+  'not run' | 'unfinished' | 'failed' | 'weakened' | 'stalled' | 'deviates' | 'lossy' | 'passed';
 
 type ConclusionInput = Pick<
   UpgradeAssessment,

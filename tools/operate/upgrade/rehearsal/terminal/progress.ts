@@ -6,14 +6,7 @@ import type { Effects } from '../../../../lab/upgrade/effects.ts';
 import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
 
 export type RehearsalPhase =
-  | 'start'
-  | `step ${number}`
-  | 'check'
-  | 'kill'
-  | 'elect'
-  | `undo ${number}`
-  | 'last check'
-  | 'disconnect';
+  'start' | `step ${number}` | 'check' | 'kill' | 'elect' | `undo ${number}` | 'last check' | 'disconnect';
 
 export type PhaseDurations = readonly (readonly [phase: RehearsalPhase, seconds: number])[];
 

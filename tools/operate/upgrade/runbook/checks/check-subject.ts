@@ -6,7 +6,7 @@ import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
 import type { MemberState } from '../../../../lab/upgrade/state/member-state.ts';
 import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
 import { announcedHost } from '../../../../model/deployment/host.ts';
-import type { UpgradeInput } from '../../plan/fit.ts';
+import type { UpgradeInput } from '../../site/server.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { endsUpgraded } from '../../plan/steps-on.ts';
 import { platformOfMember } from '../../platforms/platform.ts';

@@ -7,7 +7,6 @@ import {
   createTransactionProducer,
   type LocalTransactionState,
 } from '../../../../../reference-impl/client/transaction-producer.ts';
-import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { until } from '../../../../base/waiting/until.ts';
 import { subscriptionGroupDefaults } from '../../../../lab/assertions/metadata/copied-tables.ts';
 import { labClientOptions } from '../../../../lab/cluster/client-options.ts';

@@ -2,7 +2,7 @@ import { t } from '../../../../base/text/language.ts';
 import { command, type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { confLinesAfterPlan, type PlannedFiles } from '../../plan/new-files.ts';
 import { operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
-import type { UpgradeInput } from '../../plan/fit.ts';
+import type { UpgradeInput } from '../../site/server.ts';
 import { hasInternalName } from '../../platforms/containers.ts';
 import { isSettingTrue } from '../../../../base/input/settings-file.ts';
 import { endsUpgraded, stepsOnMember, runsAtEnd } from '../../plan/steps-on.ts';

@@ -1,7 +1,7 @@
 import { t } from '../../../../base/text/language.ts';
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { listeningPortsOf } from '../../../../model/deployment/ports.ts';
-import type { UpgradeInput } from '../../plan/fit.ts';
+import type { UpgradeInput } from '../../site/server.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { operationsOf } from '../../../../lab/upgrade/site.ts';

@@ -3,7 +3,7 @@ import { t, translated } from '../../../../base/text/language.ts';
 import { knownIssues } from '../../../../model/known-issues/known-issue.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { type SiteMember } from '../../../../lab/upgrade/site.ts';
-import type { UpgradeInput } from '../../plan/fit.ts';
+import type { UpgradeInput } from '../../site/server.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { rollbackFailoverWarnings } from './planned-failovers.ts';

@@ -1,9 +1,8 @@
 import { t } from '../../../../base/text/language.ts';
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import type { UpgradeInput } from '../../plan/fit.ts';
+import type { DeployedServer, UpgradeInput } from '../../site/server.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { isUpgraded } from '../../plan/steps-on.ts';
-import type { DeployedServer } from '../../site/server.ts';
 
 /**
  * Warns about proxies inside brokers that would lose their access control, because the new release ignores `enableACL`.

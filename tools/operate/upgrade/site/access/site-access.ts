@@ -4,9 +4,8 @@ import { clientSourceAddress, initialUser, innerClientAccount, newAccount } from
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import { parseAddress } from '../../../../model/deployment/host.ts';
 import { isSettingTrue, type Settings } from '../../../../base/input/settings-file.ts';
-import { settingsOfConfFile } from '../../plan/fit.ts';
+import { type DeployedServer, settingsOfConfFile } from '../server.ts';
 import type { SettingChange } from '../../../../lab/user-cluster/copy-settings.ts';
-import type { DeployedServer } from '../server.ts';
 import type { ParsedAccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { accountsFilesOfBroker, adminAccountsIn } from './accounts-files.ts';
 import { labAccountsFiles } from './lab-files.ts';

@@ -3,7 +3,6 @@
 
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { until } from '../../../../base/waiting/until.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { commandLine } from '../../runbook/instruction-text.ts';

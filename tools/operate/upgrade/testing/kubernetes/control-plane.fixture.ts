@@ -9,7 +9,6 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { execa } from 'execa';
-import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { secretFileOptions } from '../../../../lab/access/home-files.ts';
 import { createProcess } from '../../../../lab/machine/processes.ts';
 import type { UsersFiles } from '../stand-ins/stand-in.fixture.ts';

@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { execa } from 'execa';
 import { clusterPorts } from '../../../../lab/machine/ports.ts';
-import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { createTimeline } from '../../../../lab/run/timeline.ts';
 import type { Profile } from '../../../../lab/settings/profile.ts';

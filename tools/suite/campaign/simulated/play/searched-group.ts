@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { failureDetails, ignoreUnlessLabBug } from '../../../../base/errors.ts';
-import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { within } from '../../../../base/waiting/within.ts';
 import { recoverGroup } from '../../../../lab/actions/faults/heal-everything.ts';
 import { RecoveryCheck } from '../../../../lab/actions/faults/recovery-check.ts';
