@@ -19,10 +19,10 @@ const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max
  * Asserts that `check` accepts a correct run, and after `breakIt` reports one violation with the key that `breakIt`
  * returns.
  */
-function sees(
+async function sees(
   check: (attempts: SendAttempt[], log: Delivery[]) => { text: string }[],
   breakIt: (attempts: SendAttempt[], log: Delivery[]) => string,
-): void {
+): Promise<void> {
   await fc.assert(
     fc.property(runs, ({ seed, messages }) => {
       const { attempts, log } = correctRun(seed, messages);
@@ -38,16 +38,16 @@ function sees(
 const exactlyOnce = (sends: SendAttempt[], stored: Delivery[]) => checkStoredOnce({ sends, stored });
 const firstAcknowledged = (attempts: SendAttempt[]) => attempts.find((row) => row.outcome === 'SEND_OK')!;
 
-test('a lost acknowledged message is reported', () => {
-  sees(noAcknowledgedLoss, (attempts, log) => {
+test('a lost acknowledged message is reported', async () => {
+  await sees(noAcknowledgedLoss, (attempts, log) => {
     const { key } = firstAcknowledged(attempts);
     log.splice(0, log.length, ...log.filter((row) => row.key !== key));
     return key;
   });
 });
 
-test('a message stored twice without a retry is reported', () => {
-  sees(exactlyOnce, (attempts, log) => {
+test('a message stored twice without a retry is reported', async () => {
+  await sees(exactlyOnce, (attempts, log) => {
     const single = attempts.find((row) => row.outcome === 'SEND_OK' && row.attemptNo === 1)!;
     const original = log.find((row) => row.key === single.key)!;
     log.push({ ...original, queueOffset: 100_000 });
@@ -55,8 +55,8 @@ test('a message stored twice without a retry is reported', () => {
   });
 });
 
-test('a refused message that is stored is reported', () => {
-  sees(exactlyOnce, (attempts, log) => {
+test('a refused message that is stored is reported', async () => {
+  await sees(exactlyOnce, (attempts, log) => {
     const refused = { ...attempts[0]!, key: 'run-p0-refused', outcome: 'refused' as const, queueOffset: null };
     attempts.push(refused);
     log.push({ ...log[0]!, key: refused.key, queueOffset: 100_000 });
@@ -64,10 +64,10 @@ test('a refused message that is stored is reported', () => {
   });
 });
 
-test('an acknowledged message stored at a different offset than acknowledged is reported', () => {
+test('an acknowledged message stored at a different offset than acknowledged is reported', async () => {
   const check = (attempts: SendAttempt[], log: Delivery[]) =>
     checkAtAcknowledgedOffset(attempts.filter(isAcknowledgedWithOffset), log);
-  sees(check, (attempts, log) => {
+  await sees(check, (attempts, log) => {
     const single = firstAcknowledged(attempts);
     const at = log.findIndex((row) => row.key === single.key && row.queueOffset === single.queueOffset);
     log[at] = { ...log[at]!, queueOffset: 100_000 };
@@ -75,21 +75,21 @@ test('an acknowledged message stored at a different offset than acknowledged is 
   });
 });
 
-test('the same offset read from two replicas is not a duplicate', () => {
+test('the same offset read from two replicas is not a duplicate', async () => {
   const { attempts, log } = correctRun(1, 50);
   const slave = log.map((row) => Object.assign({}, row, { address: '127.0.0.1:20911' }));
   assert.deepEqual(exactlyOnce(attempts, [...log, ...slave]), []);
 });
 
-test('a message that no producer sent is reported', () => {
-  sees(checkNoUnsentMessages, (_, log) => {
+test('a message that no producer sent is reported', async () => {
+  await sees(checkNoUnsentMessages, (_, log) => {
     log.push({ ...log[0]!, key: 'run-p9-0', queueOffset: 100_000 });
     return 'run-p9-0';
   });
 });
 
-test('a queue offset that returns two different messages is reported', () => {
-  sees(checkOneMessagePerOffset, (attempts, log) => {
+test('a queue offset that returns two different messages is reported', async () => {
+  await sees(checkOneMessagePerOffset, (attempts, log) => {
     const acknowledged = firstAcknowledged(attempts);
     const at = log.findIndex((row) => row.key === acknowledged.key && row.queueOffset === acknowledged.queueOffset);
     log.push({ ...log[at]!, key: 'run-p9-0' });
@@ -97,8 +97,8 @@ test('a queue offset that returns two different messages is reported', () => {
   });
 });
 
-test("a producer's later send stored at a smaller offset is reported", () => {
-  sees(checkOrderWithinQueue, (attempts) => {
+test("a producer's later send stored at a smaller offset is reported", async () => {
+  await sees(checkOrderWithinQueue, (attempts) => {
     const first = firstAcknowledged(attempts);
     const sentMs = Math.max(...attempts.map((row) => row.answeredMs)) + 1;
     attempts.push({ ...first, key: 'late', queueOffset: first.queueOffset! - 0.5, sentMs, answeredMs: sentMs + 1 });
