@@ -1,4 +1,4 @@
-// Shows lone-master-acknowledges with Java 17 alone: see docs/causes/lone-master-acknowledges.md. It starts a NameServer, a
+// Shows lone-master-acknowledges with Java 25 alone: see docs/causes/lone-master-acknowledges.md. It starts a NameServer, a
 // controller and two brokers with allAckInSyncStateSet=true on RocketMQ's default ports, and keeps every default timeout.
 //
 //   mvn -q dependency:copy-dependencies -DoutputDirectory=lib -Drocketmq=5.5.1

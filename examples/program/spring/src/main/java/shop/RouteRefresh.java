@@ -10,8 +10,8 @@ import org.springframework.stereotype.Component;
 public class RouteRefresh implements BeanPostProcessor {
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    Object client = bean instanceof DefaultRocketMQListenerContainer ? ((DefaultRocketMQListenerContainer) bean).getConsumer() : bean;
-    if (client instanceof ClientConfig) ((ClientConfig) client).setPollNameServerInterval(1000);
+    Object client = bean instanceof DefaultRocketMQListenerContainer container ? container.getConsumer() : bean;
+    if (client instanceof ClientConfig config) config.setPollNameServerInterval(1000);
     return bean;
   }
 }
