@@ -44,4 +44,4 @@ lacks:
   remote-escape: its slaves forward no messages
   CTL-REG-54: it refuses to change brokerRole on a running slave
 # Guarantees beyond those of RocketMQ. Remove any that your server does not provide.
-capabilities: [synchronous-metadata, no-redelivery, dledger-index-files]
+capabilities: [synchronous-metadata, metadata-in-log, no-redelivery, dledger-index-files]

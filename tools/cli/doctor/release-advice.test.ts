@@ -48,6 +48,7 @@ const upgrades: readonly (readonly [paths: string[], from: string, to: string])[
   [['broker-0.conf', 'broker-1.conf', 'namesrv.conf'].map(sample), '5.3.1', '5.5.1'],
   [[sample('production-4.9')], '4.9.7', '4.9.8'],
   [[sample('production-4.9'), ...controllers], '4.9.7', '5.5.1'],
+  [[sample('systemd-4.9')], '4.9.7', '4.9.8'],
   [[caseNamed('stay-on-an-old-release')], '4.9.7', '5.5.1'],
   [[caseNamed('advice-against-the-fix')], '5.3.3', '5.3.4'],
   [[caseNamed('loss-without-a-scenario')], '5.1.4', '5.2.0'],
@@ -91,7 +92,7 @@ for (const [paths, from, to] of upgrades)
 test('the losses that a runbook adds are counted once, without a setting that no step makes', async () => {
   const { written } = await dryRun([asynchronous], { from: '5.4.0', to: '5.5.1' });
   const runbook = String(written.get('runbook.md'));
-  assert.match(runbook, /This upgrade adds 1 way to lose messages/);
+  assert.match(runbook, /lose messages under rare conditions: \d+, of which this upgrade adds 1\./);
   for (const text of [runbook, await printed('doctor', asynchronous, '--version', '5.4.0')])
     assert.match(text, /5\.5\.1 adds \d+ confirmed issues? \(1 with data loss\)/);
 });

@@ -23,9 +23,9 @@ test('a target file has the capabilities that it lists, or else those of its Roc
   assert.throws(() => declared('capabilities: [fast]'), /"fast" is unknown; valid values are synchronous-metadata/);
 });
 
-test('with SWITCHLAB_ROCKETMQ_CHECKS, the reference declares only the capabilities of Apache RocketMQ', (t) => {
+test('with SWITCHLAB_ROCKETMQ_CHECKS, the reference gets only the checks of Apache RocketMQ', (t) => {
   assert.deepEqual(referenceTarget('new').capabilities, allCapabilities);
   process.env[rocketmqChecksVariable] = '1';
   t.after(() => delete process.env[rocketmqChecksVariable]);
-  assert.deepEqual(referenceTarget('new').capabilities, ofApache);
+  assert.deepEqual(referenceTarget('new').capabilities, [...ofApache, 'metadata-in-log']);
 });

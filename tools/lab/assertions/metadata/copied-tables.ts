@@ -126,8 +126,7 @@ export class MetadataCopyCheck {
     const refused = await whyCopyIsRefused(this.#trial);
     const text = `${master.name} lacks ${missing.length} of ${2 * count} topics and consumer groups; ${refused ?? 'nothing keeps slaves from copying them'}`;
     this.#trial.observe('missing', missing.length, text);
-    const { isReference, capabilities } = master.target;
-    const areInLog = isReference || capabilities.includes('synchronous-metadata');
+    const areInLog = master.target.capabilities.includes('metadata-in-log');
     if (missing.length !== (areInLog ? 0 : 2 * count) || !refused?.includes(`${brokerAccountKey} is missing`))
       throw new ConditionFailure(
         `${master.name} should have ${areInLog ? 'all' : 'none'} of them without ${brokerAccountKey}, but ${text}.`,

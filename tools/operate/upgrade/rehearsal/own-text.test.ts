@@ -91,8 +91,9 @@ test("the manual's plans get no warning, and a mistaken one gets the warning tha
     const controllers = yaml.includes('controllers') ? 'c1,c2,c3' : undefined;
     return (await dryRunOf(files, { ...releases, plan, controllers, verbose: false })).printed;
   };
-  const [move, rolling, commands] = manual.match(/(?<=```yaml\n)[^`]*/g)!;
+  const [move, rolling, retiring, commands] = manual.match(/(?<=```yaml\n)[^`]*/g)!;
   for (const yaml of [move, rolling!]) assert.match(await printedFor(yaml), /"warnings": \[\]/);
+  await assert.rejects(printedFor(retiring!), /"group broker-c" is no server, group or host in your files/);
   assert.match(
     await printedFor(commands!),
     /not rehearsed.*plan\.yaml:2 \/opt\/ops\/silence-alerts\.sh[^]*"warnings": \[\]/,

@@ -4,7 +4,7 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { DryRun } from './dry-run.fixture.ts';
 
 export const presentCluster = path.join(projectRoot, 'configs/samples/systemd-4.9');
-export const embeddedControllers = path.join(projectRoot, 'configs/samples/embedded-controllers');
+export const embeddedControllers = path.join(projectRoot, 'examples/embedded-controllers');
 
 /** Leaves in `folder` what the hosts have after a window: the given files, with those of `new-conf` copied over them. */
 export function filesAfterWindow(folder: string, given: readonly string[], { written }: DryRun): void {

@@ -20,7 +20,7 @@ export const largeMessagesAreCutShort: SourceChange = {
 
 export const sendsWaitForNoReplica: SourceChange = {
   file: 'reference-impl/broker/send/acknowledgements.ts',
-  from: 'Math.min(stored, role.replicatedOffset)',
+  from: 'Math.min(stored, this.#replicatedOffset)',
   to: 'stored',
 };
 
