@@ -1,4 +1,5 @@
 // Finds the mutants that the scenarios catch. All survivors run together, so they cost one run of the suite.
+import pMap from 'p-map';
 
 export interface Attempt {
   /** The reason of each scenario that has failed, by its place. */
@@ -30,8 +31,11 @@ export interface Survivor {
   readonly isReached: boolean;
 }
 
-/** A caught mutant is switched off for the next batch. */
-const batchSize = 50;
+/** A caught mutant is switched off for the next batch. Most are caught early, so later batches are larger. */
+const firstBatchSize = 14;
+const batchSizeMax = 140;
+/** A single scenario mostly waits, so several attempts can share the cores. */
+const attemptsAtATime = 4;
 
 export class Hunt {
   readonly #options: HuntOptions;
@@ -46,39 +50,51 @@ export class Hunt {
   async run(): Promise<Survivor[]> {
     const { screen, places, onEvent } = this.#options;
     const calm = await this.#attempt([screen], []);
-    if (notPassed(calm).length > 0) throw new Error(`${screen} does not pass without a mutant.`);
-    for (const mutant of calm.reached) await this.#tryAlone(screen, mutant);
-    for (let done = 0; done < places.length; done += batchSize) {
+    if (!isPassed(calm)) throw new Error(`${screen} does not pass without a mutant.`);
+    await pMap(calm.reached, (mutant) => this.#narrow(screen, [mutant]), { concurrency: attemptsAtATime });
+    for (let done = 0; done < places.length;) {
       onEvent({ kind: 'progress', done, total: places.length });
-      let open = notPassed(await this.#attempt(places.slice(done, done + batchSize), this.#alive));
-      while (open.length > 0) {
-        // One mutant often fails several scenarios, and may hide another mutant in the same scenario.
-        open = (await this.#trace(open[0]!)) ? notPassed(await this.#attempt(open, this.#alive)) : open.slice(1);
-      }
+      const batch = places.slice(done, done + Math.min(firstBatchSize + done, batchSizeMax));
+      await this.#clear(batch);
+      done += batch.length;
     }
     return this.#alive.map((mutant) => ({ mutant, isReached: this.#reached.has(mutant) }));
   }
 
-  /** Looks for the mutant that makes a scenario fail, by halving, and returns whether it has caught one. */
-  async #trace(place: string): Promise<boolean> {
-    const again = await this.#attempt([place], this.#alive);
-    if (notPassed(again).length === 0) return false;
-    let suspects = this.#alive.filter((mutant) => again.reached.has(mutant));
-    if (notPassed(await this.#attempt([place], [])).length > 0) suspects = [];
-    while (suspects.length > 1) {
-      const half = suspects.slice(0, suspects.length >> 1);
-      suspects = notPassed(await this.#attempt([place], half)).length > 0 ? half : suspects.slice(half.length);
-    }
-    const isCaught = suspects.length === 1 && (await this.#tryAlone(place, suspects[0]!));
-    if (!isCaught) this.#options.onEvent({ kind: 'untraced', place });
-    return isCaught;
+  /** Traces the failures of these scenarios. One mutant often fails many, so the rest run again after each step. */
+  async #clear(places: readonly string[]): Promise<void> {
+    const { failed, undecided } = await this.#attempt(places, this.#alive);
+    const open = [...failed.keys(), ...undecided];
+    // The first and the last are the least likely to have the same cause.
+    const traced = new Set([...open.slice(0, 1), ...open.slice(-1)]);
+    await pMap(traced, (place) => this.#trace(place));
+    if (open.length > traced.size) await this.#clear(open.slice(1, -1));
   }
 
-  async #tryAlone(place: string, mutant: number): Promise<boolean> {
-    const reason = (await this.#attempt([place], [mutant])).failed.get(place);
+  /** Looks for the mutants that make a scenario fail. */
+  async #trace(place: string): Promise<void> {
+    const alive = this.#alive;
+    const [again, calm] = await Promise.all([this.#attempt([place], alive), this.#attempt([place], [])]);
+    if (isPassed(again)) return;
+    const suspects = alive.filter((mutant) => again.reached.has(mutant));
+    const isTraced = isPassed(calm) && (await this.#narrowParts(place, suspects));
+    if (!isTraced) this.#options.onEvent({ kind: 'untraced', place });
+  }
+
+  async #narrowParts(place: string, suspects: readonly number[]): Promise<boolean> {
+    const parts = Map.groupBy(suspects, (_, index) => index % attemptsAtATime).values();
+    return (await pMap(parts, (part) => this.#narrow(place, part))).includes(true);
+  }
+
+  /** Returns whether one of these mutants alone makes the scenario fail. */
+  async #narrow(place: string, suspects: readonly number[]): Promise<boolean> {
+    const attempt = await this.#attempt([place], suspects);
+    if (suspects.length > 1) return !isPassed(attempt) && (await this.#narrowParts(place, suspects));
+    const mutant = suspects[0]!;
+    const reason = attempt.failed.get(place);
     if (reason === undefined) return false;
+    if (this.#alive.includes(mutant)) this.#options.onEvent({ kind: 'caught', mutant, place, reason });
     this.#alive = this.#alive.filter((other) => other !== mutant);
-    this.#options.onEvent({ kind: 'caught', mutant, place, reason });
     return true;
   }
 
@@ -89,6 +105,6 @@ export class Hunt {
   }
 }
 
-function notPassed({ failed, undecided }: Attempt): string[] {
-  return [...failed.keys(), ...undecided];
+function isPassed({ failed, undecided }: Attempt): boolean {
+  return failed.size + undecided.length === 0;
 }

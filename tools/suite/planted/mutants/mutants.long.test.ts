@@ -9,7 +9,7 @@ test('a seed draws the same mutants again, and a server with a thousand of them 
   const many = await drawMutants(1, 1_000);
   assert.deepEqual(await drawMutants(1, 5), many.slice(0, 5));
   assert.notDeepEqual(await drawMutants(2, 5), many.slice(0, 5));
-  await buildWithMutants(many, [], 'unused');
+  await buildWithMutants(many);
 });
 
 test('one failover catches some mutants, and never reaches others', async () => {

@@ -23,13 +23,16 @@ async function hunt(fails: Record<string, number[]>, undecided: Record<string, n
       if (event.kind === 'untraced') events.push(`${event.place} untraced`);
     },
   }).run();
-  return { events, survivors: survivors.map(({ mutant, isReached }) => `${mutant}${isReached ? '' : ' unreached'}`) };
+  return {
+    events: events.sort(),
+    survivors: survivors.map(({ mutant, isReached }) => `${mutant}${isReached ? '' : ' unreached'}`),
+  };
 }
 
 test('each failure is traced to its mutant, also if another mutant fails the same scenario', async () => {
-  assert.deepEqual(await hunt({ screen: [1], a: [1, 3, 5], c: [3] }), {
-    events: ['1 by screen', '3 by a', '5 by a'],
-    survivors: ['2', '4', '6 unreached'],
+  assert.deepEqual(await hunt({ screen: [1], a: [1, 3, 5], b: [3], c: [4] }), {
+    events: ['1 by screen', '3 by a', '4 by c', '5 by a'],
+    survivors: ['2', '6 unreached'],
   });
 });
 

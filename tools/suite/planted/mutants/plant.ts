@@ -1,26 +1,14 @@
 import path from 'node:path';
-import { projectRoot } from '../../../base/paths/project-root.ts';
 import { bundleWithChanges } from '../../../lab/targets/bundle.ts';
 import { referenceCacheFolder } from '../../../lab/targets/reference-programs.ts';
 import type { Mutant } from './draw.ts';
 
 const switchModule = path.join(import.meta.dirname, 'inside-server.ts');
 
-/**
- * Builds a server with each mutant behind a switch, and returns the folder of its programs.
- * @param reachedFile receives the id of each mutant whose code runs, whether or not it is switched on
- */
-export async function buildWithMutants(
-  mutants: readonly Mutant[],
-  active: readonly number[],
-  reachedFile: string,
-): Promise<string> {
+/** Builds a server with each mutant behind a switch, and returns the folder of its programs. */
+export async function buildWithMutants(mutants: readonly Mutant[]): Promise<string> {
   const byFile = Map.groupBy(mutants, ({ file }) => file);
   return await bundleWithChanges(referenceCacheFolder, (file, text) => {
-    if (path.join(projectRoot, file) === switchModule)
-      return text
-        .replace('= [];', `= ${JSON.stringify(active)};`)
-        .replace("= '';", () => `= ${JSON.stringify(reachedFile)};`);
     const inFile = byFile.get(file);
     return inFile === undefined
       ? text

@@ -25,9 +25,8 @@ export async function runMutants(
   print: (line: string) => void,
 ): Promise<MutantScore> {
   const { seed, features, tags, parallel, skipsEndings, stop } = options;
-  await using folder = await temporaryFolder();
-  const reachedFile = path.join(folder.path, 'reached');
   const mutants = await drawMutants(seed, count);
+  const programs = await buildWithMutants(mutants);
   const shared = [
     '--seed',
     String(seed),
@@ -36,8 +35,15 @@ export async function runMutants(
   ];
 
   async function attempt(places: readonly string[], active: readonly number[]): Promise<Attempt> {
+    await using folder = await temporaryFolder();
+    const reachedFile = path.join(folder.path, 'reached');
     writeFileSync(reachedFile, '');
-    const env = { [bundleFolderEnvVariable]: await buildWithMutants(mutants, active, reachedFile) };
+    const env = {
+      [bundleFolderEnvVariable]: programs,
+      SWITCHLAB_MUTANTS: active.join(),
+      SWITCHLAB_MUTANTS_REACHED: reachedFile,
+      SWITCHLAB_OUTPUT: folder.path,
+    };
     const { report } = await runInChild(`${plantedRunPrefix}mutants`, [...places, ...shared], stop, env);
     const ended = (wanted: string) => report.scenarios.filter(({ verdict }) => verdict === wanted);
     return {
