@@ -1,6 +1,5 @@
 import type { TopicConfig } from '../../../reference-impl/client/broker-calls.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
-import { RefusedError } from '../../../reference-impl/client/refused.ts';
 import { type Deadline, until } from '../../base/waiting/until.ts';
 
 /**
@@ -16,8 +15,8 @@ export async function ensureTopicOnBroker(
 ): Promise<void> {
   const provide = () =>
     operator.createTopic(address, config).catch(async (thrown: unknown) => {
-      if (!(thrown instanceof RefusedError && Object.hasOwn(await operator.topicConfigs(address), config.topicName)))
-        throw thrown;
+      // A broker with a stalled disk has the topic, but cannot confirm it.
+      if (!Object.hasOwn(await operator.topicConfigs(address), config.topicName)) throw thrown;
     });
   await until(`${config.topicName} is created`, provide, () => true, { ...deadline, pollMs: 300 });
 }
