@@ -153,3 +153,24 @@ Feature: Which replica becomes master
       When every replica comes back
       Then every replica is in the SyncStateSet
       And no acknowledged message is lost
+
+    @id:latest-log-length-counts @quick
+    Scenario: the controller compares the logs as they are now, and not as they were when each replica started
+      Given brokers with the settings
+        | inSyncReplicas                  | 2     |
+        | controllerHeartBeatTimeoutMills | 10000 |
+        | haMaxTimeSlaveNotCatchup        | 15000 |
+        | haHousekeepingInterval          | 20000 |
+      And 3 replicas under an embedded controller, with traffic
+      And every replica has the topic of the producers
+      And the master writes 64 KiB
+      And the second replica restarts
+      And every replica is in the SyncStateSet
+      And the second replica is paused
+      And the master writes 64 KiB
+      And provided that the second replica has not left the SyncStateSet
+      When the master is killed
+      Then the third replica is elected
+      When every replica comes back
+      Then every replica is in the SyncStateSet
+      And no acknowledged message is lost

@@ -7,4 +7,4 @@ changes:
       isFiller(view, at) || readInt64(view, at) <= minPhysicOffset;
 noticedBy:
   # In controller mode, the log begins with an operator's change, and not with a message.
-  - old-sync-master-loses-slave
+  - upgrade-two-groups

@@ -7,5 +7,5 @@ changes:
     to: |-
       const forward = heartbeat.epoch > known.epoch;
 noticedBy:
-  - features/election/candidates.feature
+  - latest-log-length-counts
 proves: [CTL-DSN-15]
