@@ -18,6 +18,8 @@ const mutatedFolders = [
   'broker/registration',
   'store/changes',
 ];
+/** `defects.ts` runs only with `--lab-defect`. */
+const excludedFiles = /\.(test|fixture)\.ts$|metrics|defects\.ts$/;
 /** Changed texts mostly reword a log line or a remark. Without its `?.`, a chain cannot be put behind a switch. */
 const excludedMutations = ['StringLiteral', 'Regex', 'OptionalChaining'];
 
@@ -55,7 +57,7 @@ async function allMutants(): Promise<Candidate[]> {
   if (isInstalledPackage) throw new SetupError('Mutants need the sources of the server: run this in a checkout.');
   const patterns = mutatedFolders.map((folder) => `reference-impl/${folder}/**/*.ts`);
   const files = globSync(patterns, { cwd: projectRoot })
-    .filter((name) => !/\.(test|fixture)\.ts$|metrics/.test(name))
+    .filter((name) => !excludedFiles.test(name))
     .map((name) => ({ name, content: readFileSync(path.join(projectRoot, name), 'utf8'), mutate: true }));
   const { Instrumenter } = await import('@stryker-mutator/instrumenter');
   const silentLogger = new Proxy({}, { get: () => () => false }) as ConstructorParameters<typeof Instrumenter>[0];
