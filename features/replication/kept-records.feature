@@ -86,6 +86,15 @@ Feature: State that a failover or restart must keep
       And only that consumer can lock that queue
       And no acknowledged message is lost
 
+    @id:queue-lock-with-old-namesrv
+    Scenario: a master stays in the routes of an old NameServer when an orderly consumer locks a queue
+      Given a group of 2 controller-mode brokers with an old NameServer and a standalone controller
+      And the group is online
+      And producers and consumers work
+      When an orderly consumer locks a queue
+      Then the first replica stays listed as master
+      And no acknowledged message is lost
+
   Rule: The cold-data limit of a consumer group survives a failover
 
     @id:cold-data-limit-survives-failover

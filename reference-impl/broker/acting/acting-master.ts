@@ -2,14 +2,8 @@ import { splitAddressesUntrimmed } from '../../base/address.ts';
 import { type Clock, everyConfiguredPeriod, type Timer } from '../../base/clock.ts';
 import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
-import { ResponseCode } from '../../remoting/codes.ts';
-import {
-  decodeBrokerMemberGroup,
-  getBrokerMemberGroup,
-} from '../../remoting/commands/namesrv/get-broker-member-group.ts';
-import { decodeTopicRoute, getRouteinfoByTopic } from '../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
-import { encodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
+import { groupMembersAt } from '../registration/group-members.ts';
 import type { BrokerRole } from '../role/types.ts';
 
 const requestTimeoutMs = 3000;
@@ -69,7 +63,7 @@ export class ActingMaster {
   /** The group's addresses by broker id, from the first NameServer that responds. Null if none does. */
   async members(): Promise<ReadonlyMap<number, string> | null> {
     for (const address of splitAddressesUntrimmed(this.#options.config().namesrvAddr)) {
-      const members = await this.#membersAt(address).catch(() => null);
+      const members = await groupMembersAt(this.#options, address, requestTimeoutMs).catch(() => null);
       if (members !== null) return members;
     }
     return null;
@@ -84,34 +78,5 @@ export class ActingMaster {
     if (isActing === this.#isActing) return;
     this.#isActing = isActing;
     for (const listener of this.#changeListeners) listener();
-  }
-
-  /**
-   * Asks one NameServer for the addresses of the broker group. Release 4 NameServers do not support
-   * GET_BROKER_MEMBER_GROUP, so with `compatibleWithOldNameSrv` this reads the route of the group's system topic
-   * instead.
-   */
-  async #membersAt(address: string): Promise<ReadonlyMap<number, string> | null> {
-    const { config, remotingClient } = this.#options;
-    const { brokerClusterName: clusterName, brokerName, compatibleWithOldNameSrv } = config();
-    if (!compatibleWithOldNameSrv) {
-      const extFields = encodeHeader(getBrokerMemberGroup.request, { clusterName, brokerName });
-      const answer = await remotingClient.invoke(
-        address,
-        { code: getBrokerMemberGroup.code, extFields },
-        requestTimeoutMs,
-      );
-      return answer.code === ResponseCode.SUCCESS ? decodeBrokerMemberGroup(answer.body).brokerAddrs : null;
-    }
-    const topic = `rmq_sys_SYNC_BROKER_MEMBER_${brokerName}`;
-    const extFields = encodeHeader(getRouteinfoByTopic.request, { topic });
-    const answer = await remotingClient.invoke(
-      address,
-      { code: getRouteinfoByTopic.code, extFields },
-      requestTimeoutMs,
-    );
-    if (answer.code !== ResponseCode.SUCCESS) return null;
-    const { brokerDatas } = decodeTopicRoute(answer.body);
-    return brokerDatas.find((data) => data.brokerName === brokerName)?.brokerAddrs ?? null;
   }
 }

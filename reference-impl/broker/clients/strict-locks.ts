@@ -3,13 +3,9 @@ import { errorText } from '../../base/errors.ts';
 import type { Log } from '../../base/log.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import {
-  decodeBrokerMemberGroup,
-  getBrokerMemberGroup,
-} from '../../remoting/commands/namesrv/get-broker-member-group.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
-import { encodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
+import { groupMembersAt } from '../registration/group-members.ts';
 import { queueLockKey, type LockRequest, type MessageQueue, type QueueLocks, readLockedQueues } from './queue-locks.ts';
 
 const memberTimeoutMs = 1000;
@@ -93,16 +89,10 @@ export class QuorumQueueLocks {
 
   /** The other replicas' addresses. Falls back to the last known ones if no NameServer responds. */
   async #members(): Promise<readonly string[]> {
-    const { config, brokerAddress, remotingClient } = this.#options;
-    const { brokerClusterName: clusterName, brokerName, namesrvAddr } = config();
-    const extFields = encodeHeader(getBrokerMemberGroup.request, { clusterName, brokerName });
-    const asked = splitAddressesUntrimmed(namesrvAddr).map(async (address) => {
-      const answer = await remotingClient.invoke(
-        address,
-        { code: getBrokerMemberGroup.code, extFields },
-        memberTimeoutMs,
-      );
-      const members = Array.from(decodeBrokerMemberGroup(answer.body).brokerAddrs.values());
+    const { config, brokerAddress } = this.#options;
+    const asked = splitAddressesUntrimmed(config().namesrvAddr).map(async (address) => {
+      const listed = await groupMembersAt(this.#options, address, memberTimeoutMs);
+      const members = Array.from(listed?.values() ?? []);
       // Reject a response that does not list this broker, and wait for another NameServer: one that has just started
       // knows no brokers yet.
       if (!members.includes(brokerAddress)) throw new Error(`${address} does not know this broker`);
