@@ -71,3 +71,13 @@ Feature: Failover with access control
       When topics with a message type and consumer groups are created
       And the master is killed
       Then the new master lacks the topics and consumer groups that are not in its log, because brokers have no account
+
+    @id:acl-fixed-slave-without-account
+    Scenario: without an account, a slave with a fixed role lacks new topics and consumer groups
+      Given brokers with the settings
+        | innerClientAuthenticationCredentials | |
+      And a group of 2 classic master/slave brokers with a new NameServer without a controller
+      And the group is online
+      When topics with a message type and consumer groups are created
+      And the scenario waits for 12 s
+      Then the slave lacks these topics and consumer groups, because brokers have no account

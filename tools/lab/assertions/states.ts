@@ -214,8 +214,16 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     (trial, servers) => trial.with(MetadataCopyCheck).assertStillOn(servers),
     after(createdTables),
   ),
+  'lacks these topics and consumer groups, because brokers have no account': ofEach(
+    (trial, server) => trial.with(MetadataCopyCheck).assertMissingWithoutAccount(server, false),
+    { subjects: subjectKindSets.oneReplica },
+    after('brokers with access control', createdTables),
+  ),
   'lacks the topics and consumer groups that are not in its log, because brokers have no account': ofEach(
-    (trial, server) => trial.with(MetadataCopyCheck).assertMissingWithoutAccount(server),
+    (trial, server) => {
+      const areInLog = server.target.capabilities.includes('metadata-in-log');
+      return trial.with(MetadataCopyCheck).assertMissingWithoutAccount(server, areInLog);
+    },
     { subjects: subjectKindSets.oneReplica },
     after('brokers with access control', createdTables),
   ),

@@ -59,6 +59,7 @@ const access: Story = {
       ],
       holds: { 'the master': ['lets this user read but not send'] },
       ...falseOf('every replica', {
+        'lacks these topics and consumer groups, because brokers have no account': /nothing keeps slaves from copying/,
         'lacks the topics and consumer groups that are not in its log, because brokers have no account':
           /nothing keeps slaves from copying/,
       }),

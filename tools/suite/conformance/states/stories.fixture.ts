@@ -250,6 +250,7 @@ export const stories: readonly Story[] = [copies, failover, slowDisk, readOnlyTo
 export const provedByFeatures = [
   'stands in for the master',
   'gets each of these timer messages once',
+  'lacks these topics and consumer groups, because brokers have no account',
   'lacks the topics and consumer groups that are not in its log, because brokers have no account',
   'withholds messages that no other broker has',
   'acknowledges only flushed messages',
