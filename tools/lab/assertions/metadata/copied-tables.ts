@@ -121,14 +121,14 @@ export class MetadataCopyCheck {
    * Asserts that a replica has none of the created topics and consumer groups, or all if they are recorded in the commit
    * log. The lab must also diagnose the missing broker account.
    */
-  async assertMissingWithoutAccount(master: PlannedServer, areInLog: boolean): Promise<void> {
-    const missing = await this.#missingFrom(master);
+  async assertMissingWithoutAccount(replica: PlannedServer, areInLog: boolean): Promise<void> {
+    const missing = await this.#missingFrom(replica);
     const refused = await whyCopyIsRefused(this.#trial);
-    const text = `${master.name} lacks ${missing.length} of ${2 * count} topics and consumer groups; ${refused ?? 'nothing keeps slaves from copying them'}`;
+    const text = `${replica.name} lacks ${missing.length} of ${2 * count} topics and consumer groups; ${refused ?? 'nothing keeps slaves from copying them'}`;
     this.#trial.observe('missing', missing.length, text);
     if (missing.length !== (areInLog ? 0 : 2 * count) || !refused?.includes(`${brokerAccountKey} is missing`))
       throw new ConditionFailure(
-        `${master.name} should have ${areInLog ? 'all' : 'none'} of them without ${brokerAccountKey}, but ${text}.`,
+        `${replica.name} should have ${areInLog ? 'all' : 'none'} of them without ${brokerAccountKey}, but ${text}.`,
       );
   }
 

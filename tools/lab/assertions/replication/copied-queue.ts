@@ -18,7 +18,13 @@ export async function createSingleQueue(
   const config = { topicName: singleQueueTopic, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
   await Promise.all(
     brokers.map((broker) =>
-      ensureTopicOnBroker(trial.operator, plannedAddress(broker), config, trial.within('switch')),
+      ensureTopicOnBroker(
+        trial.operator,
+        plannedAddress(broker),
+        config,
+        trial.within('switch'),
+        trial.faults.has(broker, 'stalled-disk'),
+      ),
     ),
   );
 }
