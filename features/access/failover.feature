@@ -72,12 +72,13 @@ Feature: Failover with access control
       And the master is killed
       Then the new master lacks the topics and consumer groups that are not in its log, because brokers have no account
 
-    @id:acl-fixed-slave-without-account
+    @id:acl-fixed-slave-without-account @slow
     Scenario: without an account, a slave with a fixed role lacks new topics and consumer groups
       Given brokers with the settings
         | innerClientAuthenticationCredentials | |
       And a group of 2 classic master/slave brokers with a new NameServer without a controller
       And the group is online
       When topics with a message type and consumer groups are created
-      And the scenario waits for 12 s
+      # A slave with a fixed role first copies its master's tables a minute after its start.
+      And the scenario waits for 66 s
       Then the slave lacks these topics and consumer groups, because brokers have no account

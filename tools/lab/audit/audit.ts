@@ -23,6 +23,7 @@ import { lostMessageTypes, lostSettings } from './kept-records.ts';
 import { canRunCapabilityCheck } from './declared-capabilities.ts';
 import { GroupAudit } from './group-audit.ts';
 import { failRestartedMaster, restartAll } from './restart.ts';
+import { awaitRouteOfHealthyMaster } from './healthy-master.ts';
 import { hasSuccessor, failOverTwice } from './succession.ts';
 import type { FailedStep } from '../judge/credit/credit.ts';
 import type { KnownLosses } from './known-losses.ts';
@@ -319,6 +320,7 @@ export class Audit {
 
   async #isServed(): Promise<boolean> {
     const { observer } = this.#trial.cluster;
+    await awaitRouteOfHealthyMaster(this.#trial);
     const master = await observer.master(this.#trial.group).catch(ignoreUnlessLabBug);
     const isServed = observer.running('broker').some(({ name }) => name === master?.name);
     if (!isServed) this.#trial.leavesOut('tables and routes, because no master is running');
