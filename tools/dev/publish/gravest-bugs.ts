@@ -15,6 +15,7 @@ import {
   workaroundBasis,
   workaroundText,
 } from '../../model/known-issues/known-issue.ts';
+import { apacheDocumentUrl } from '../../model/known-issues/upstream.ts';
 import { issuePage } from './known-issues-page.ts';
 
 /** The oldest release that the analysis is about. */
@@ -56,15 +57,28 @@ const readmeBugs = [
   'topics-with-attributes-vanish-from-slaves',
   'timer-messages-dropped-after-three-tries',
   'dledger-crash-hides-messages',
+  'slaves-recreate-all-topics',
 ];
 
-/** Four of the gravest bugs, for a README. */
-export function readmeBugsList(): string {
-  const items = readmeBugs.map((id) => {
-    const issue = gravestBugs().find((grave) => grave.id === id)!;
-    return `- **${releaseRangeText(issue.affected)}** · [${translated(issue.title)}](docs/${issuePage(issue)})`;
-  });
-  return items.join('\n');
+/** The README's bugs that nobody had reported. */
+export function foundBugsList(): string {
+  const found = readmeIssues().filter(({ upstream }) => upstream === undefined);
+  return found.map(bugItem).join('\n');
+}
+
+/** The README's bugs that others reported first, each with a link to that report. */
+export function reproducedBugsList(): string {
+  const reported = readmeIssues().filter(({ upstream }) => upstream !== undefined);
+  const report = ({ upstream }: KnownIssue) => `[apache/rocketmq#${upstream}](${apacheDocumentUrl(`issue ${upstream}`)})`;
+  return reported.map((issue) => `${bugItem(issue)} · ${report(issue)}`).join('\n');
+}
+
+function readmeIssues(): KnownIssue[] {
+  return readmeBugs.map((id) => knownIssues().find((issue) => issue.id === id)!);
+}
+
+function bugItem(issue: KnownIssue): string {
+  return `- **${releaseRangeText(issue.affected)}** · [${translated(issue.title)}](docs/${issuePage(issue)})`;
 }
 
 const listed = (text: string, next: string) => t`${text}, ${next}`;

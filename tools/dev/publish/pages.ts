@@ -14,7 +14,7 @@ import { causePages } from './cause-pages.ts';
 import { comparisonPage, costsTable } from './comparison-page.ts';
 import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { failoversPage, failoversPageFile } from './failovers-page.ts';
-import { readmeBugsList, gravestBugsTable } from './gravest-bugs.ts';
+import { foundBugsList, gravestBugsTable, reproducedBugsList } from './gravest-bugs.ts';
 import type { PageLanguage } from './loss-tables.ts';
 import { measurementTables } from './measurements.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
@@ -70,7 +70,8 @@ function writtenPages(pages: readonly string[], language: PageLanguage, hashes: 
     ...recommendedConfigurationBlocks(language),
     ...inLanguage(language === 'en' ? 'en' : 'zh-CN', () => ({
       bugs: gravestBugsTable(),
-      'bugs in short': readmeBugsList(),
+      'found bugs': foundBugsList(),
+      'reproduced bugs': reproducedBugsList(),
       costs: costsTable(),
     })),
     cautions: patchCautionsTable(),
