@@ -12,6 +12,8 @@ import { readHistory } from '../../../lab/run/history-file.ts';
 import { readRecording, replay, restore } from '../../conformance/fixture/recording.ts';
 import { plantedDefects } from '../../planted/planted-defect.ts';
 import { buildChangedServer } from '../../planted/source-changes.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
+import { readJsonLines } from '../evidence.ts';
 import { fixtureReport } from '../fixture/run.ts';
 import { readReport, writeReports } from '../outputs/write.ts';
 import { findChromium, howToGetChromium } from './chromium.ts';
@@ -160,6 +162,77 @@ describe('the page of a failure', { skip: executablePath === null && howToGetChr
     await page.keyboard.type('0');
     assert.equal((await period()).from, 0);
     assert.deepEqual(complaints, []);
+  });
+
+  test('a bar selects exactly the lines of its period, and a typed time includes the lines at that time', async () => {
+    await using opened = await openReport(browser, run);
+    const { page } = opened;
+    await page.getByLabel('Show').selectOption('all');
+    const all = await shownRows(page);
+    const { startedMs, evidence } = readReport(run).report.scenarios[0]!;
+    const events = readJsonLines<TimedEvent>(path.join(run, evidence!, 'timeline.ndjson'));
+    const election = events.find((event) => event.kind === 'record' && event.masterEpoch === 2)!;
+    await page.locator('.tl i[title*="epoch 2"].replica').click();
+    const beganAt = (election.atMs - startedMs) / 1000;
+    assert.equal(Number(await page.getByLabel('From second').inputValue()), beganAt);
+    assert.equal((await shownRows(page))[0]!.second, beganAt);
+
+    // Some such times, multiplied by 1000, are not the whole number that they stand for.
+    for (const { second } of all.filter((row) => row.second * 1000 !== Math.round(row.second * 1000)).slice(0, 3)) {
+      await page.getByLabel('From second').fill(String(second));
+      await page.locator('input[name=to]').fill(String(second));
+      assert.deepEqual(
+        await shownRows(page),
+        all.filter((row) => row.second === second),
+      );
+    }
+  });
+
+  test('a search finds a file and a heading, and the link to the story works after it', async () => {
+    await using opened = await openReport(browser, run);
+    const { page } = opened;
+    const { uri, feature } = readReport(run).report.scenarios[0]!;
+    for (const words of [path.basename(uri), feature]) {
+      await page.getByLabel('Find').fill(words);
+      assert.equal(await page.locator('#shown').innerText(), '1 of 1 shown', words);
+    }
+    assert.equal(await page.locator('.story').isVisible(), false);
+    await page.locator('details.sc > summary').click();
+    await page.getByRole('link', { name: 'The story, timeline and log' }).click();
+    await page.locator('.story').waitFor();
+    assert.ok((await page.locator('.story').boundingBox())!.y < 450);
+  });
+
+  test("it lists every lost message, among them the story's", async () => {
+    await using opened = await openReport(browser, run);
+    const { page } = opened;
+    await page.locator('.lost-list > summary').press('Enter');
+    const keys = await page.locator('.lost-list td:first-child').allInnerTexts();
+    assert.equal(new Set(keys).size, readReport(run).report.scenarios[0]!.messages!.lost);
+    const story = await page.locator('.story ol').innerText();
+    assert.ok(keys.includes(/acknowledges the .*message ([^\s,]+)/.exec(story)![1]!), story);
+  });
+
+  test('the arrow keys show a cut-off line in full, and no line is cut off in print', async () => {
+    await using opened = await openReport(browser, run, { width: 390 });
+    const { page } = opened;
+    await shownRows(page);
+    const cutOff = (selector: string) =>
+      page.evaluate<number>(
+        `[...document.querySelectorAll('${selector}')].filter((e) => e.scrollWidth > e.clientWidth).length`,
+      );
+    assert.ok((await cutOff('.row > div')) > 0);
+    assert.equal(await cutOff('.log-end > span'), 0, 'the names of the lanes');
+    await page.locator('.pane').press('ArrowDown');
+    const reached = new Set<string>();
+    for (let i = 0; i < 5; i++) {
+      reached.add(await focusedText(page));
+      assert.equal(await cutOff('.row:focus > div'), 0);
+      await page.keyboard.press('ArrowUp');
+    }
+    assert.equal(reached.size, 5);
+    await page.emulateMedia({ media: 'print' });
+    assert.equal(await cutOff('.row > div'), 0);
   });
 
   test('markup in a log line stays text', async () => {

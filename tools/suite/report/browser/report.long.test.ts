@@ -230,8 +230,10 @@ test('the light and dark themes have different backgrounds', { skip }, async () 
 
 test('printing expands every scenario that did not pass', { skip }, async () => {
   await using opened = await open();
+  await opened.page.waitForFunction('document.querySelector(".merged[data-log], noscript") === null');
   await opened.page.emulateMedia({ media: 'print' });
   await opened.page.evaluate('dispatchEvent(new Event("beforeprint"))');
+  assert.equal(await opened.page.locator('.pane:visible').count(), await opened.page.locator('.merged').count());
   assert.equal(await opened.page.locator('details.sc[open]').count(), results.length - 1);
   assert.equal(await opened.page.locator('.tl:visible').count(), results.length - 1);
   assert.equal(await opened.page.locator('nav').isVisible(), false);

@@ -14,6 +14,11 @@ export function roundPercent(percent: number): number {
   return Math.round(percent * 100) / 100;
 }
 
+/** The value of a `data-period` attribute, from which the page's script filters the log. */
+export function periodAttribute({ fromMs, toMs }: TimeSpan, { originMs }: TimelineAxis): string {
+  return `${Math.round(fromMs - originMs)} ${Math.round(toMs - originMs)}`;
+}
+
 export function secondsFromOriginText(atMs: number, { originMs }: TimelineAxis): string {
   return ((atMs - originMs) / 1000).toFixed(2);
 }

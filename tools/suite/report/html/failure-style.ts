@@ -15,7 +15,7 @@ export const failureStyle = `
 .failure .tl{position:relative;user-select:none;touch-action:pan-y}.failure .tr{cursor:col-resize}.failure [data-server]>span{cursor:pointer}
 .overlay{position:absolute;inset:0 0 0 9rem;pointer-events:none}.overlay>div{position:absolute;top:0;bottom:0}.cursor{border-left:1px solid var(--link)}
 .selection{background:color-mix(in srgb,var(--link) 14%,transparent);border:solid var(--link);border-width:0 1px}
-.log-end{margin-top:.3rem}.log-end>span{align-self:center;color:var(--fg)}.log-end .tr{height:5.4rem;border-bottom:1px solid var(--line)}
+.log-end{margin-top:.3rem}.ln.log-end>span{white-space:normal;align-self:center;color:var(--fg)}.log-end .tr{height:5.4rem;border-bottom:1px solid var(--line)}
 .log-end path{fill:var(--dim-bg);stroke:var(--soft);stroke-width:.5;vector-effect:non-scaling-stroke}
 .log-end path.r0{fill:var(--r0)}.log-end path.r1{fill:var(--r1)}.log-end path.r2{fill:var(--r2)}.log-end path.r3{fill:var(--r3)}.log-end path.r4{fill:var(--r4)}
 .log-end path.lost{fill:light-dark(#e5534b,#f85149);stroke:none}.ln.log-end:has(.lost)>span{color:var(--fg);font-weight:400}
@@ -25,6 +25,7 @@ export const failureStyle = `
 .log-end em{position:absolute;top:0;bottom:0;border-left:2px solid var(--fail);font-style:normal}
 .log-end em span{position:absolute;left:2px;white-space:nowrap;padding:0 .3em;border-radius:3px;line-height:1rem;font-weight:700;color:var(--fail);background:var(--fail-bg)}.log-end em.late span{left:auto;right:4px}
 .ln.note{color:var(--soft);line-height:1.1rem}.ln.note strong{color:var(--fail);font-weight:400}.failure .legend{margin:.2rem 0}
+.lost-list{margin-top:.6rem}.lost-list .scroll{max-height:24rem;overflow:auto}
 .causes details{scroll-margin-top:3rem}.causes pre{white-space:pre-wrap;overflow-wrap:anywhere;max-height:none}
 .merged{scroll-margin-top:3rem}.merged form{display:flex;flex-wrap:wrap;gap:.3rem .9rem;align-items:center;font-size:.85rem;margin-bottom:.4rem}.merged output{color:var(--soft)}
 .merged input,.merged select{font:inherit;color:inherit;background:var(--bg);border:1px solid var(--line);border-radius:6px;padding:.15rem .4rem;max-width:14rem}.merged [type=number]{width:5rem}
@@ -35,9 +36,9 @@ export const failureStyle = `
 .row.of-lab code{font:inherit}.row.warn small{color:var(--deviates)}.row.error small{color:var(--fail)}
 .row mark{background:none;color:inherit;font-weight:650}.row.routine mark,.row.symptom mark{font-weight:400}.row mark+code{color:var(--soft)}
 .row.routine{border-left-color:var(--line)}.row.decision{border-left-color:var(--link)}.row.symptom{border-left-color:var(--deviates)}.row.trace,.row.truncation{border-left-color:var(--fail);background:var(--fail-bg)}
-.pane.compact .row:not(:focus-within,[aria-current],.trace,.of-lab)>div{white-space:nowrap;overflow:hidden;text-overflow:ellipsis}.pane.compact .row:not(:focus-within,[aria-current],.trace,.of-lab) code{white-space:inherit}
-.pane.compact .row:not(:focus-within,[aria-current]) details{display:none}
+@media screen{.pane.compact .row:not(:focus-within,[aria-current],.trace,.of-lab)>div{white-space:nowrap;overflow:hidden;text-overflow:ellipsis}.pane.compact .row:not(:focus-within,[aria-current],.trace,.of-lab) code{white-space:inherit}
+.pane.compact .row:not(:focus-within,[aria-current]) details{display:none}}
 .row[aria-current]{outline:2px solid var(--link);outline-offset:-2px}.row summary{padding:0;color:var(--soft);white-space:nowrap;overflow:hidden;text-overflow:ellipsis}.row details[open]>summary{border:0;margin:0;white-space:normal}
 @media(max-width:44rem){.overlay{left:5.7rem}.row{grid-template-columns:3.8rem 6.2rem 1fr}.row>div{grid-column:1/-1}}
-@media print{.merged form,.overlay{display:none}.pane{max-height:none}}
+@media print{.merged form,.overlay,.pane>button{display:none}.row summary{white-space:normal}.pane,.lost-list .scroll{max-height:none}}
 `;

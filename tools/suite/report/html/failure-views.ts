@@ -9,6 +9,7 @@ import { lostMessagesOf } from '../story/lost-messages.ts';
 import { isSmallEnoughToNarrate } from '../text/narrative.ts';
 import { severityRank } from '../text/reason.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
+import { renderLostList } from './lost-list.ts';
 import { logSizes, renderMergedLog } from './merged-log.ts';
 import { renderStory } from './story.ts';
 import { renderTimeline } from './timeline.ts';
@@ -19,8 +20,9 @@ interface Parts {
   readonly issues: readonly KnownIssue[];
   readonly story: Html;
   readonly timeline: Html;
-  readonly wholeLog: Html;
-  readonly briefLog: Html;
+  /** The lost messages and the merged log. */
+  readonly whole: Html;
+  readonly brief: Html;
 }
 
 /**
@@ -44,13 +46,13 @@ export function renderFailureViews(report: RunReport, runFolder: string): Failur
   for (const scenario of scenariosWithStory) {
     const parts = rememberedParts(scenario, runFolder);
     if (parts === null) continue;
-    const { story, timeline, wholeLog, briefLog } = parts;
-    const { length } = wholeLog.toString();
-    const log = length <= room ? wholeLog : briefLog;
-    if (log === wholeLog) room -= length;
+    const { story, timeline, whole, brief } = parts;
+    const { length } = whole.toString();
+    const lists = length <= room ? whole : brief;
+    if (lists === whole) room -= length;
     views.set(
       scenario,
-      html`<div class="failure">${story}${!timeline.isEmpty && html`<h3>Timeline</h3>${timeline}`}<h3>Log of all servers</h3>${log}</div>`,
+      html`<div class="failure">${story}${!timeline.isEmpty && html`<h3>Timeline</h3>${timeline}`}${lists}</div>`,
     );
   }
   return views;
@@ -80,11 +82,13 @@ function renderParts(scenario: ScenarioResult, runFolder: string): Parts | null 
   const losses = lostMessagesOf(scenario, evidence);
   const analysis = analyseFailure(scenario, evidence, failurePointOf(scenario, evidence)!, losses);
   const { replicas, lostRanges, story, causes } = analysis;
+  const lists = (size: keyof typeof logSizes) =>
+    html`${renderLostList(scenario, losses, analysis.lostSends, size)}<h3>Log of all servers</h3>${renderMergedLog(scenario, analysis, logSizes[size])}`;
   return {
     issues: causes.map(({ issue }) => issue),
     story: renderStory(scenario, analysis),
     timeline: renderTimeline(scenario, evidence, { losses, replicas, lostRanges, sentences: story.sentences }),
-    wholeLog: renderMergedLog(scenario, analysis, logSizes.whole),
-    briefLog: renderMergedLog(scenario, analysis, logSizes.brief),
+    whole: lists('whole'),
+    brief: lists('brief'),
   };
 }

@@ -15,7 +15,7 @@ async function readLog(base64) {
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
   const { sources, opening, table } = await new Response(stream).json();
   const rows = table.map(([ms, source, file, line, level, isKey, kind, note, text], index) => (
-    { index, ms, source, id: file + ':' + line, level, isKey, kind, note, text }
+    { index, ms: Math.round(ms), source, id: file + ':' + line, level, isKey, kind, note, text }
   ));
   return { sources, rows, opening: rows[opening] ?? rows[0] };
 }
@@ -47,7 +47,7 @@ function passesFilter(row, { lines, source, from, to, words }) {
   if (lines.value === 'key' && !row.isKey) return false;
   if (lines.value === 'marked' && !row.isKey && !row.kind && row.level === 'info') return false;
   if (source.value && row.source !== source.value) return false;
-  if (row.ms < from.valueAsNumber * 1000 || row.ms > to.valueAsNumber * 1000) return false;
+  if (row.ms < Math.round(from.valueAsNumber * 1000) || row.ms > Math.round(to.valueAsNumber * 1000)) return false;
   return !words.value || (row.note + ' ' + row.text).toLowerCase().includes(words.value.toLowerCase());
 }
 
@@ -58,7 +58,7 @@ async function showLog(failure) {
   delete place.dataset.log;
   const { sources, rows, opening } = await readLog(base64);
   const form = logControls(sources);
-  const pane = element('div', { className: 'pane', tabIndex: 0, role: 'group', ariaLabel: 'Log lines' });
+  const pane = element('div', { className: 'pane', tabIndex: 0, role: 'group', ariaLabel: 'Log lines; the arrow keys expand each line' });
   place.append(form, pane);
   const period = timelineSelection(failure.querySelector('.tl'), form);
   let current = opening;
@@ -71,7 +71,7 @@ async function showLog(failure) {
     const first = Math.max(0, at - rowsAtATime / 2);
     const part = shown.slice(first, first + rowsAtATime);
     const drawn = part.map(logRow);
-    // Key lines take one line each, until they are clicked.
+    // Key lines take one line each, until they have the focus.
     pane.classList.toggle('compact', form.elements.lines.value === 'key');
     const more = (row, text) => row ? [element('button', { type: 'button', onclick: () => draw(row).focus({ preventScroll: true }) }, text)] : [];
     pane.replaceChildren(...more(shown[first - 1], 'Earlier lines'), ...drawn, ...more(shown[first + rowsAtATime], 'Later lines'));
@@ -83,6 +83,15 @@ async function showLog(failure) {
     return target;
   }
 
+  pane.addEventListener('keydown', (event) => {
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (!step) return;
+    event.preventDefault();
+    const drawn = [...pane.querySelectorAll('.row')];
+    const focused = drawn.indexOf(event.target.closest('.row'));
+    const next = focused < 0 ? pane.querySelector('[aria-current]') ?? drawn[0] : drawn[focused + step];
+    next?.focus();
+  });
   form.addEventListener('input', () => draw());
   form.addEventListener('submit', (event) => event.preventDefault());
   // The fields are reset after the event.
@@ -117,8 +126,8 @@ function timelineSelection(timeline, form) {
   };
   const changed = () => form.dispatchEvent(new Event('input'));
   const select = (a, b) => {
-    from.value = Math.min(a, b).toFixed(2);
-    to.value = Math.max(a, b).toFixed(2);
+    from.value = Math.min(a, b).toFixed(3);
+    to.value = Math.max(a, b).toFixed(3);
     changed();
   };
   let press = null;
@@ -140,8 +149,8 @@ function timelineSelection(timeline, form) {
   timeline.addEventListener('pointercancel', () => { press = null; });
   timeline.addEventListener('pointerup', () => {
     if (press?.isDrag === false && press.target.matches('i')) {
-      const { left, right } = press.target.getBoundingClientRect();
-      select(secondAt(left), secondAt(right));
+      const [fromMs, toMs] = press.target.dataset.period.split(' ');
+      select(fromMs / 1000, toMs / 1000);
     }
     press = null;
   });

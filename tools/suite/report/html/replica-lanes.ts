@@ -9,7 +9,7 @@ import type { LostRange } from '../story/lost-ranges.ts';
 import { logContainsMessage } from '../story/copies.ts';
 import { type LogState, type ReplicaHistory, truncationsOf } from '../story/replica-logs.ts';
 import { offsetText } from '../text/replica-words.ts';
-import { type TimelineAxis, roundPercent, secondsFromOriginText, percentOnAxis } from './axis.ts';
+import { type TimelineAxis, periodAttribute, roundPercent, secondsFromOriginText, percentOnAxis } from './axis.ts';
 
 type Point = Pick<LogState, 'atMs' | 'endOffset' | 'epochs'>;
 /** Converts an offset into a height, in percent. */
@@ -165,7 +165,7 @@ function renderUnpolled({ broker, states }: ReplicaHistory, axis: TimelineAxis):
     if (untilMs - atMs < unpolledFromMs) return [];
     const left = percentOnAxis(atMs, axis);
     const text = `${secondsFromOriginText(atMs, axis)}–${secondsFromOriginText(untilMs, axis)} s the log end of ${broker} is unknown`;
-    return html`<i class="unpolled" style="left:${left}%;width:${roundPercent(percentOnAxis(untilMs, axis) - left)}%" title="${text}"></i>`;
+    return html`<i class="unpolled" style="left:${left}%;width:${roundPercent(percentOnAxis(untilMs, axis) - left)}%" data-period="${periodAttribute({ fromMs: atMs, toMs: untilMs }, axis)}" title="${text}"></i>`;
   });
 }
 

@@ -28,6 +28,8 @@ function unpack(part) {
   packed.outerHTML = packed.textContent;
   const timeline = $('.tl', part)[0];
   if (timeline) tellAsText(timeline);
+  // Unpacking a log is asynchronous, so it cannot wait until the page is printed.
+  for (const failure of $('.failure', part)) showLog(failure);
 }
 function openPart(part) {
   unpack(part);
@@ -39,7 +41,11 @@ for (const failure of $('.told .failure')) showLog(failure);
 const find = document.getElementById('find');
 const form = $('.find')[0];
 const shown = document.getElementById('shown');
-const texts = new Map(scenarios.map((one) => [one, one.firstElementChild.textContent.toLowerCase() + one.id]));
+function searchedText(scenario) {
+  const headings = [scenario.closest('.feature').firstElementChild, ...$(':scope > .rule', scenario.parentElement), scenario.firstElementChild];
+  return [...headings.map(({ textContent }) => textContent), scenario.id].join(' ').toLowerCase();
+}
+const texts = new Map(scenarios.map((scenario) => [scenario, searchedText(scenario)]));
 function filter() {
   const words = find.value.toLowerCase().split(' ').filter(Boolean);
   const verdicts = new Set($('.find input:checked').map((box) => box.value));
@@ -69,9 +75,13 @@ filter();
 
 function openTarget() {
   const target = location.hash.length > 1 && document.getElementById(decodeURIComponent(location.hash.slice(1)));
-  if (!target || !target.matches('details')) return;
-  target.hidden = false;
-  for (let up = target; up; up = up.parentElement) { if (up.matches('.feature, .rules')) up.hidden = false; }
+  if (!target) return;
+  if (target.closest('[hidden]')) {
+    form.reset();
+    filter();
+    target.scrollIntoView();
+  }
+  if (!target.matches('details')) return;
   openPart(target);
   target.scrollIntoView();
   target.firstElementChild.focus({ preventScroll: true });
@@ -82,10 +92,7 @@ document.addEventListener('click', (event) => { if (location.hash && event.targe
 openTarget();
 
 const parts = $('details');
-for (const part of parts) part.addEventListener('toggle', () => {
-  unpack(part);
-  if (part.open) for (const failure of $('.failure', part)) showLog(failure);
-});
+for (const part of parts) part.addEventListener('toggle', () => unpack(part));
 // The browser's own search looks into closed parts too: they are unpacked while there is nothing else to do.
 function unpackIdly(idle) {
   while (parts.length > 0 && idle.timeRemaining() > 0) unpack(parts.shift());

@@ -15,7 +15,7 @@ import type { LostMessages } from '../story/lost-messages.ts';
 import type { ReplicaHistory } from '../story/replica-logs.ts';
 import { groupSentencesByMoment, type StorySentence } from '../story/story.ts';
 import type { ScenarioResult } from '../types.ts';
-import { type TimelineAxis, roundPercent, secondsFromOriginText, percentOnAxis } from './axis.ts';
+import { type TimelineAxis, periodAttribute, roundPercent, secondsFromOriginText, percentOnAxis } from './axis.ts';
 import { renderReplicaLanes } from './replica-lanes.ts';
 
 const sendWords: Readonly<Record<SendCategory, string>> = {
@@ -65,7 +65,6 @@ export function renderTimeline(
   const strips = present.map((end) => renderStrip(end, density.columns[end], density.totals[end]));
   const sends = present.map((end) => `${density.totals[end]} ${sendWords[end]}`).join(', ') || 'none';
   const summary = `Timeline over ${durationText(axis.toMs - axis.fromMs)}. ${lanes.map(laneInWords).join('; ')}. Sends: ${sends}.`;
-  const period = `${axis.fromMs - axis.originMs} ${axis.toMs - axis.originMs}`;
   const drawn = [
     renderAxis(axis, tickMs),
     renderNumbers(sentences, axis),
@@ -73,7 +72,7 @@ export function renderTimeline(
     strips,
     renderReplicaLanes(replicas, timeline, lostRanges, axis),
   ];
-  return html`<div class="tl" role="img" aria-label="${summary}" data-period="${period}" style="--t:${percentOnAxis(axis.fromMs + tickMs, axis)}%">${drawn}</div>`;
+  return html`<div class="tl" role="img" aria-label="${summary}" data-period="${periodAttribute(axis, axis)}" style="--t:${percentOnAxis(axis.fromMs + tickMs, axis)}%">${drawn}</div>`;
 }
 
 /**
@@ -140,7 +139,7 @@ function renderBar({ fromMs, toMs, kind, label, text }: TimelineBar, axis: Timel
   const left = percentOnAxis(fromMs, axis);
   const width = Math.max(0.2, roundPercent(percentOnAxis(toMs, axis) - left));
   const when = `${secondsFromOriginText(fromMs, axis)}–${secondsFromOriginText(toMs, axis)} s`;
-  return html`<i class="${kind}" style="left:${left}%;width:${width}%" title="${when} ${text}">${width >= labelledFrom && label}</i>`;
+  return html`<i class="${kind}" style="left:${left}%;width:${width}%" data-period="${periodAttribute({ fromMs, toMs }, axis)}" title="${when} ${text}">${width >= labelledFrom && label}</i>`;
 }
 
 const markSigns: Readonly<Record<string, string>> = {

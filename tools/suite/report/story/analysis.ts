@@ -19,7 +19,7 @@ import type { ScenarioResult } from '../types.ts';
 import { failureStory } from './failure-story.ts';
 import { type KnownCause, knownCauses } from './known-causes.ts';
 import { lossStory, lostMessageLocation } from './loss-story.ts';
-import { firstLostMessage, type LostMessages } from './lost-messages.ts';
+import { firstLostMessage, type LostMessages, type LostSend } from './lost-messages.ts';
 import { type LostRange, lostRangesOf } from './lost-ranges.ts';
 import { type ReplicaHistory, replicaHistories } from './replica-logs.ts';
 import type { FailureStory } from './story.ts';
@@ -29,6 +29,7 @@ export interface FailureAnalysis {
   readonly causes: readonly KnownCause[];
   readonly replicas: readonly ReplicaHistory[];
   readonly lostRanges: readonly LostRange[];
+  readonly lostSends: readonly LostSend[];
   readonly log: MergedLog;
   readonly partlyRead: readonly string[];
 }
@@ -55,6 +56,7 @@ export function analyseFailure(
     causes: knownCauses(scenario, traces),
     replicas,
     lostRanges: lostRangesOf(message?.recorded ?? [], sources),
+    lostSends: message?.recorded ?? [],
     log: mergeLogs({ servers, lab: labEntries(scenario, timeline), cited }, story.troubleMs),
     partlyRead,
   };

@@ -109,7 +109,7 @@ function acknowledgement(
   const roles =
     record === undefined
       ? ''
-      : ` The controllers’ record has ${record.master === null ? 'no master' : `the master ${record.master}`} and the SyncStateSet ${syncStateSetText(record.inSync)}.`;
+      : ` The controllers’ record has ${record.master === null ? 'no master' : `the master ${record.master}`} in epoch ${record.masterEpoch}, and the SyncStateSet ${syncStateSetText(record.inSync)}.`;
   const response = `SEND_OK from ${broker ?? brokerName} for ${key}, after ${answeredMs - sentMs} ms`;
   const queue = `topic ${topic ?? 'unknown'}, queue ${queueId ?? 'unknown'}, queue offset ${queueOffset ?? 'unknown'}`;
   const evidence = labEntry(file, 0, answeredMs, `${response}: ${queue}${where}.`);
