@@ -223,6 +223,7 @@ Then(`the upgraded master joins the SyncStateSet`); // after: a cluster before a
 Then(`the upgraded slaves join the SyncStateSet`); // after: a cluster before an upgrade plan; the operator …
 Then(`two slaves that are paused one after the other leave the SyncStateSet {int} ms apart`); // after: producers and consumers work
 Then(`{pendingEnd}`); // after: a step that starts such messages, as "transactions, some of them open" does
+Then(`{who} answer(s) these requests`);
 Then(`{who} ask(s) the controllers for {question} every {int} ms`); // after: the requests between brokers and controllers are recorded
 Then(`{who} delivers every accepted retry`); // after: a consumer sends the next direct message back to the master
 Then(`{who} delivers none of the latest direct messages for {int} s`); // after: the master is sent 1 direct message
