@@ -26,3 +26,12 @@ Feature: Replication of consumer offsets
       Then another replica becomes master and accepts writes
       And the new master has the offset that the operator set
       And no acknowledged message is lost
+
+  Rule: A slave with a fixed role copies consumer offsets too
+
+    @id:fixed-slave-copies-offsets
+    Scenario: an old slave copies a consumer offset that an operator has set back
+      Given a SYNC_MASTER with a slave, old brokers, with traffic
+      When an operator sets a consumer group back
+      Then the slave has the offset that the operator set
+      And no acknowledged message is lost

@@ -78,3 +78,22 @@ Feature: Messages in transit when the master is lost
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
+
+  @CTL-PAR-10
+  Rule: A slave that connects again keeps the log that it shares with its master
+
+    @id:slave-killed-after-reconnecting
+    Scenario: no message is lost when a slave is killed between its handshake and its first new bytes, and is elected
+      Given every replica has the topic of the producers
+      # Without controllers, the slave stays in the SyncStateSet.
+      When every controller is killed
+      And replication to the slave is cut
+      And the master writes 4 KiB
+      And from now on the slave is killed before it appends copied bytes
+      And the network is restored
+      And that failpoint is reached
+      And the master is killed
+      And the killed controllers restart
+      And the slave comes back
+      Then another replica becomes master and accepts writes
+      And no acknowledged message is lost

@@ -27,7 +27,7 @@ export const trafficChanges: Readonly<Record<string, OperatorCommand>> = {
 export const operatorCommands: Readonly<Record<string, OperatorCommand>> = {
   'sets a consumer group back': {
     carryOut: (trial) => trial.with(OffsetReset).reset(),
-    traits: { ...afterTraffic, modes: failoverModes },
+    traits: afterTraffic,
   },
   ...trafficChanges,
   'deletes the topic on every replica and creates it again': {

@@ -240,7 +240,6 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   'returns every acknowledged message': ofEach(assertReadableFrom, copies, { readsMessages: true }, after(traffic)),
   'has the offset that the operator set': ofEach(
     (trial, server) => trial.with(OffsetReset).assertKeptBy(server),
-    { modes: failoverModes },
     after('an operator sets a consumer group back'),
   ),
   'withholds messages that no other broker has': ofEach(
