@@ -18,6 +18,7 @@ export function failureCasesFeature(
     const { title, kind, hasMaster, group, roles, given, repeated = [], when } = failure;
     const clients = stockClientsForFailure(failure, traffic[group]);
     const without = workloadParts.filter((part) => traffic[group]?.workload.includes(part) === false);
+    const exceptions = without.length === 0 ? '' : ` without ${without.join(', ')}`;
     const withClients = (step: string) => (clients.length > 0 ? [step] : []);
     // Clients still reach a disconnected master, and lose what it acknowledges until they refresh their routes.
     const withOldRoute = (step: string) => (kind === 'disconnected' && hasMaster && roles !== 'fixed' ? [step] : []);
@@ -29,7 +30,7 @@ export function failureCasesFeature(
       ...given.map((step) => `And ${step}`),
       'And producers that measure outages',
       ...withClients(`And stock clients of the kinds "${clients.join(', ')}"`),
-      `And the production workload runs${without.length === 0 ? '' : ` without ${without.join(', ')}`}`,
+      ...(without.length === workloadParts.length ? [] : [`And the production workload runs${exceptions}`]),
       ...withOldRoute('And a producer that knows only the master'),
       ...repeated.map((step) => `And ${step}`),
       `When ${when}`,

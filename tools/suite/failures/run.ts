@@ -26,7 +26,8 @@ import { releaseOfTargetList, parseTargets, type Targets } from '../../lab/targe
 import { readWorkDurations } from '../../lab/targets/work-durations.ts';
 import { lockAndEmptyRunFolder } from '../conformance/finish.ts';
 import type { ConformanceRequest } from '../conformance/request.ts';
-import { inputPathsOfRun, runNameOf } from '../conformance/run.ts';
+import { needsNewMeasurement } from '../conformance/resume/resume.ts';
+import { inputPathsOfRun, runConformance, runNameOf } from '../conformance/run.ts';
 import { reportTitle } from '../report/text/report-name.ts';
 import { runVerdict } from '../report/run-verdict.ts';
 import type { RunReport, FailureTableView, ScenarioResult } from '../report/types.ts';
@@ -86,7 +87,7 @@ const planFile = 'failure-plan.json';
  * The number of parallel clusters of Switchlab's own server. Several fit on a core, because they mostly wait for
  * timeouts.
  */
-const waitingClusters = Math.min(9, 3 * availableParallelism());
+export const waitingClusters = Math.min(9, 3 * availableParallelism());
 
 /**
  * Writes the scenarios for a user's cluster or program into a new run folder, and returns the request that runs them.
@@ -139,6 +140,17 @@ export async function prepareFailureRun(
   write(planFile, JSON.stringify({ ...plan, notes: allNotes, caveat, lacksRelease, fixFirst } satisfies FailurePlan));
   const features = [path.relative(projectRoot, path.join(folder.path, 'failures.feature'))];
   return { request: { ...request, features }, folder };
+}
+
+/** Runs the rows of a table. Those that were measured on an overloaded machine are repeated alone. */
+export async function runFailureRows(
+  request: ConformanceRequest,
+  surroundings: Parameters<typeof runConformance>[1],
+): Promise<RunReport> {
+  const report = await runConformance(request, surroundings);
+  if (surroundings.stop.aborted || !report.scenarios.some(needsNewMeasurement)) return report;
+  surroundings.screen.say('The machine was overloaded during some measurements. They are repeated one at a time.');
+  return await runConformance({ ...request, parallel: 1 }, { ...surroundings, resumes: true });
 }
 
 /**
