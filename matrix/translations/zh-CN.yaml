@@ -41,16 +41,8 @@
   "解决每一条关于你的文件或方案的警告。"
 "Fix the errors that your files already have.":
   "修正文件中已有的错误。"
-"Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.":
-  "选举试验后写入没有恢复。请确认剩余副本满足 minInSyncReplicas 和 inSyncReplicas，查看服务端日志，然后重新演练。"
 "A check failed through the known issue {0}.":
   "已知问题 {0} 导致一项检查失败。"
-"Settle the \"Open decisions\" in the runbook ({0}).{1}":
-  "处理完操作手册中的“待决事项”（{0} 项）。{1}"
-" For example: {0}":
-  "例如：{0}"
-"Apply the workarounds for the known issues that this upgrade adds, or accept those risks.":
-  "对本次升级引入的已知问题采取规避措施，或接受这些风险。"
 "Rehearse all steps on Apache RocketMQ.":
   "在 Apache RocketMQ 上演练全部步骤。"
 "The plan is sound, as far as a dry run can tell. Before you go ahead:":
@@ -1649,8 +1641,6 @@
   "假定 {0} 是 {1}。"
 "another replica can become master":
   "另一个副本可以成为 Master"
-"{0} is {1} now, and {2} after the upgrade. {3}":
-  "{0}现在是“{1}”，升级后是“{2}”。{3}"
 "{0} has no slave":
   "{0} 没有 Slave"
 "Do not begin yet: replication is synchronous now and asynchronous after this upgrade, so the loss of a master can lose acknowledged messages. {0}.":
@@ -1687,8 +1677,6 @@
   "已跳过，因为{0}。"
 "Trial failover of {0}: {1}":
   "{0} 的切换试验：{1}"
-"It is unknown what a disconnected master of {0} loses, because that trial did not finish: {1}":
-  "尚不清楚 {0} 的 Master 断网时会丢失什么，因为该试验没有完成：{1}"
 "The result is inconclusive, because no send reached the master.":
   "没有发送到达 Master，因此无法得出结论。"
 "No message was acknowledged while the slaves were frozen, so no acknowledged message was lost.":
@@ -2093,22 +2081,8 @@
   "要升级到哪个版本？--to 没有指定 Apache 版本，因此步骤按 {0} 编写。请加上 --to RELEASE 重新演练。"
 "Nothing was rehearsed: this is a dry run, which starts no server.":
   "未做任何演练：这是 --dry-run，不会启动任何服务。"
-"writes did not resume without the old master":
-  "但旧 Master 恢复之前写入未能恢复"
-"writes resumed after {0}":
-  "写入在 {0} 后恢复"
-"The controllers replaced a killed master of {0} without an operator, and {1}.":
-  "{0} 的 Master 被强制终止后，Controller 无需人工干预即完成切换，{1}。"
-"The controllers replaced a disconnected master of {0} without an operator, and {1}.":
-  "{0} 的 Master 断网后，Controller 无需人工干预即完成切换，{1}。"
-"Apache's clients can take up to pollNameServerInterval (30 s) longer to find a new master.":
-  "Apache 客户端最多还需要 pollNameServerInterval（30 秒）才能发现新的 Master。"
 "During the rollback, writes to a group stopped for up to {0}.":
   "回滚期间，单个组的写入最长中断了 {0}。"
-"a killed master":
-  "Master 被强制终止"
-"an election":
-  "选主"
 "A failover can lose acknowledged messages, as the old settings allowed.":
   "主备切换可能丢失已确认的消息，原有配置也是如此。"
 "--accept: only the doctor reads {0}. Errors must be fixed before an upgrade.":
@@ -2117,10 +2091,6 @@
   "已接受 {0}（{1}）：{2}"
 "--accept: {0} matches nothing in this upgrade. Correct or remove the entry.":
   "--accept：{0} 与本次升级的任何事项都不匹配。请更正或删除该条目。"
-"To accept a decision or a risk, copy its entry into a YAML file, write the reason, and pass the file with --accept:":
-  "要接受某个待决事项或风险，请把对应条目复制到 YAML 文件中，写明理由，并用 --accept 传入该文件："
-"a disconnected master":
-  "Master 断网"
 "the rollback":
   "回滚"
 "your own messages (--store)":
@@ -2609,8 +2579,6 @@
   "{0} 仍有未恢复的配置（{1}）"
 "The cluster is not as it was before the upgrade: {0}. Give each step that changes a server a rollback, or noReturn.":
   "集群没有恢复到升级前的状态：{0}。请为每个改动服务器的步骤写上 rollback 或 noReturn。"
-"{0}, after a master was disconnected":
-  "{0}（Master 断连之后）"
 "Check that you have a backup of store/config. After both brokers have crashed, start the last master first.":
   "备份 store/config。两个 Broker 都崩溃后，先启动最后的 Master。"
 "Copy these lines from the runbook, where they are not indented.":
@@ -3227,8 +3195,6 @@
   "服务"
 "Change":
   "变更"
-"Sends":
-  "发送"
 "{0}, master":
   "{0}，Master"
 "{0}, slave":
@@ -3243,14 +3209,10 @@
   "已停止"
 "not reached":
   "未执行到"
-"{0} for {1}":
-  "{0} {1}"
 "pause":
   "暂停"
 "may pause":
   "可能暂停"
-"continue":
-  "不中断"
 "only before step {0}":
   "仅限步骤 {0} 之前"
 "none in this plan":
@@ -3275,12 +3237,6 @@
   "请勿执行：步骤的顺序可能造成损害。"
 "Find out why writes to {0} stopped for {1} during {2}, which the runbook does not announce.":
   "查明 {0} 的写入为何在{2}期间中断了 {1}，操作手册没有预告这次中断。"
-"This dry run starts nothing.":
-  "本次试运行不启动任何服务。"
-"The rehearsal runs on a local copy.":
-  "演练在本机的副本上进行。"
-"Your hosts are not contacted.":
-  "不会连接你的主机。"
 "Known before any server starts, and in the way of \"go ahead\":":
   "无需演练即可看出，以下事项处理之后，结论才能是“可以执行”："
 "Checked in all, after the rollback: {0}.":
@@ -3547,14 +3503,164 @@
   "主备切换试验（不加 --no-failover）"
 "the rollback (without --no-way-back)":
   "回滚（不加 --no-way-back）"
-"the trial with a killed master (a --profile with short timeouts can prevent one)":
-  "强制结束 Master 的试验（超时较短的 --profile 可能使它没有结果）"
-"the trial with a disconnected master":
-  "断开 Master 的试验"
 "Rehearse again, to get a result for {0}.":
   "重新演练，以得到以下各项的结果：{0}。"
 "every check":
   "每项检查"
+"A crash can hide acknowledged messages. {0}=true may prevent that, but is unproved, so the plan does not set it.":
+  "崩溃可能使已确认的消息不可见。{0}=true 或许能避免，但未经证实，因此计划不设置它。"
+"What a failure costs":
+  "故障的代价"
+"Settings":
+  "配置"
+"To decide":
+  "待决定"
+"Accepted":
+  "已接受"
+"brokers of {0}":
+  "{0} 的 Broker"
+"{0} Affected: {1}.":
+  "{0}受影响的版本：{1}。"
+"A rollback can lose data once step {0} has started: see \"Rollback\".":
+  "第 {0} 步开始之后，回滚可能丢失数据，见“回滚”一节。"
+"Lost":
+  "丢失"
+"Writes stop":
+  "写入中断"
+"not checked":
+  "未检查"
+"not counted":
+  "未能计数"
+"{0} of {1}":
+  "{0} / {1}"
+"for good":
+  "不再恢复"
+"{0} by hand":
+  "手工操作 {0}"
+"; ":
+  "；"
+"no":
+  "否"
+"yes":
+  "是"
+"{0} here":
+  "演练中 {0}"
+"comparing acknowledged messages with stored messages":
+  "正在比对已确认的消息和已存储的消息"
+"trial failover: freezing the slaves, then killing the masters":
+  "试切换：先暂停 Slave，再杀掉 Master"
+"starting the cluster in its pre-upgrade state":
+  "正在按升级前的状态启动集群"
+"The earlier results do not have these files, releases, steps and options, so they are not used.":
+  "之前的结果所用的文件、版本、步骤或选项与本次不同，因此不予采用。"
+", plus the time to copy and read your stores":
+  "，另加复制和读取存储的时间"
+"The rehearsal takes {0}{1}. Your hosts are not contacted.":
+  "演练需要 {0}{1}。不会连接你的主机。"
+"Your files or the plan need a correction in any case, which --dry-run shows at once.":
+  "无论结果如何，你的文件或计划都需要修正；--dry-run 会立即列出。"
+"measuring what failures cost before and after the upgrade":
+  "正在测量升级前后各种故障的代价"
+"rolling back step {0} of {1}: {2}":
+  "正在回滚第 {0} 步（共 {1} 步）：{2}"
+"step {0} of {1}: {2}":
+  "第 {0} 步（共 {1} 步）：{2}"
+"Plan {0}, from {1} to {2}.":
+  "计划 {0}，从 {1} 到 {2}。"
+"Judged again from the saved rehearsal of {0}, with {1}. Another --name rehearses anew.":
+  "本结论依据 {0} 保存的演练（{1}）重新判定。换一个 --name 即可重新演练。"
+"trial failover: killing the masters, and waiting for an election":
+  "试切换：杀掉 Master，等待选举"
+"comparing the messages again after the rollback":
+  "回滚后再次比对消息"
+"Can lose":
+  "可能丢失"
+"Not tested":
+  "未测试"
+"Next":
+  "下一步"
+"none changes":
+  "没有变化"
+"The runbook has the alternatives. To accept, copy an entry into a file, and write the reason:":
+  "其他选择见操作手册。要接受某一项，请把它的条目复制到文件中，并写明理由："
+"Find the cause in {0}, correct it, and rehearse again.":
+  "在 {0} 中查明原因，修正后再次演练。"
+"Repeat the command with --accept FILE --name {0}, which takes seconds. Or choose another release or other settings.":
+  "加上 --accept FILE --name {0} 重复这条命令，只需几秒。或者改用其他版本或配置。"
+"Choose another release or other settings. {0} has the reports.":
+  "请改用其他版本或配置。报告在 {0} 中。"
+"Settle the \"Open decisions\" ({0}).":
+  "处理完“待决事项”（{0} 项）。"
+"Writes did not resume after a failure in a trial. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.":
+  "试验中发生故障后，写入没有恢复。请确认剩余副本满足 minInSyncReplicas 和 inSyncReplicas，查看服务日志，然后再次演练。"
+"Go ahead: the procedure works. The cluster can then lose acknowledged messages, which you accepted.":
+  "可以执行：流程可行。升级后的集群可能丢失已确认的消息，你已接受这一风险。"
+"Go ahead: the procedure works. The decisions and risks that you accepted still apply.":
+  "可以执行：流程可行。你接受的决定和风险仍然存在。"
+"a trial failover":
+  "试切换"
+"the cost of failures":
+  "故障的代价"
+"the runbook's commands":
+  "操作手册中的命令"
+"{0}: no known issue explains this, so it cannot be accepted. {1}":
+  "{0}：没有已知问题能解释这一结果，因此不能接受。{1}"
+"{0}: the measurement has no result. {1}":
+  "{0}：测量没有结果。{1}"
+"the trial with frozen slaves (a --profile with short timeouts can prevent one)":
+  "暂停 Slave 的试验（超时较短的 --profile 可能使它没有结果）"
+"every failure after the upgrade":
+  "升级后的每种故障"
+"{0} is {1} now, and {2} after the upgrade.":
+  "{0}现在是“{1}”，升级后是“{2}”。"
+"With SYNC_FLUSH, every send waits for the disk, which lowers throughput.":
+  "使用 SYNC_FLUSH 时，每次发送都要等待刷盘，吞吐量会下降。"
+"Master killed":
+  "Master 被杀掉"
+"Master cut off":
+  "Master 被隔离"
+"Slave stopped":
+  "Slave 停止"
+"In {0}":
+  "副本组 {0}"
+"Before: {0}":
+  "升级前：{0}"
+"After: {0}":
+  "升级后：{0}"
+"no group":
+  "没有此副本组"
+"no slave":
+  "没有 Slave"
+"not measured; expect LOST messages":
+  "未测量；预计会丢失消息"
+"not measured":
+  "未测量"
+"no writes until it is back":
+  "它恢复之前无法写入"
+"outage not measured":
+  "未测出中断时间"
+"writes pause under 1 s":
+  "写入中断不到 1 秒"
+"writes back in {0}":
+  "写入在 {0} 后恢复"
+"nothing lost":
+  "没有丢失"
+"loss not measured":
+  "未测出丢失情况"
+"CAN LOSE the last sends":
+  "可能丢失最后发送的消息"
+"LOSES {0} of sends ({1})":
+  "丢失 {0} 内发送的消息（{1} 条）"
+"LOSES the last sends ({0})":
+  "丢失最后发送的消息（{0} 条）"
+"LOSES messages":
+  "丢失消息"
+"The loss is the known issue {0}.":
+  "丢失的原因是已知问题 {0}。"
+"The settings allow this loss.":
+  "当前配置允许这种丢失。"
+"Apache's clients can need 30 s more to find a new master.":
+  "Apache 的客户端可能还需要 30 秒才能找到新的 Master。"
 "Result: {0}":
   "结果：{0}"
 "Not tested: {0}.":
@@ -3563,8 +3669,6 @@
   "下一步：{0}"
 "Runbook":
   "操作手册"
-"Server logs":
-  "服务器日志"
 "Record":
   "记录"
 "Rehearsed on a local copy, with {0}.":
@@ -3669,18 +3773,10 @@
   "这套流程可行吗？{0}"
 "Do not go ahead: the steps passed, but the resulting cluster failed a trial failover.":
   "请勿执行：各步骤已通过，但升级后的集群未通过主备切换试验。"
-"Go ahead: the procedure works. The resulting cluster can lose acknowledged messages, which you accepted: {0}.":
-  "可以执行：流程可行。升级后的集群可能丢失已确认的消息，你已接受这一风险：{0}。"
-"Go ahead: the procedure works. The decisions and risks that you accepted still apply; the notes list them.":
-  "可以执行：流程可行。你接受的决定和风险仍然存在，详见注意事项。"
 "Go ahead: the procedure works.":
   "可以执行：流程可行。"
 "Producers skipped {0} for up to {1}, during step {2}. No send failed or waited, so that is no outage. A producer of ordered messages chooses among fewer queues meanwhile, so messages with one key can be consumed out of order.":
   "在第 {2} 步期间，生产者跳过了 {0}，最长 {1}。没有发送失败或等待，因此这不算停写。顺序消息的生产者在此期间可选的队列变少，同一个键的消息可能被乱序消费。"
-"Choose another release or other settings, or accept a known issue with its entry above, and rehearse again.":
-  "请改用其他版本或配置，或者用上面的条目接受已知问题，然后重新演练。"
-"Choose another release or other settings, and rehearse again.":
-  "请改用其他版本或配置，然后重新演练。"
 "After the upgrade, a failover of {0} loses acknowledged messages, although its replication was synchronous before.":
   "升级之后，{0} 的主备切换会丢失已确认的消息，尽管它原本使用同步复制。"
 "the {0}":
@@ -3709,24 +3805,10 @@
   "升级后仍然存在的罕见丢消息问题"
 "The last messages before a power loss, because the sends to {0} do not wait for the disk (ASYNC_FLUSH).":
   "发往 {0} 的消息不等待刷盘（ASYNC_FLUSH），断电时最后写入的消息可能丢失。"
-"A rollback can lose data once step {0} has started. The runbook lists the risks under \"Rollback\".":
-  "第 {0} 步开始之后，回滚可能丢失数据。各项风险见操作手册的“回滚”一节。"
 "No loss is known, which does not prove that there is none.":
   "没有已知的丢失，但这不能证明不会丢失。"
-"With the final settings of {0}, a disconnected master lost no acknowledged message.":
-  "在 {0} 的最终配置下，Master 断网没有丢失已确认的消息。"
 "nothing":
   "零条消息"
-"what it sent for {0} ({1})":
-  "{0} 内发送的消息（{1}）"
-"The brokers' logs show the known issue {0}.":
-  "Broker 日志表明这是已知问题 {0}。"
-"No known issue explains that, so it cannot be accepted.":
-  "没有已知问题能解释这一点，因此不能接受它。"
-"These settings allow that.":
-  "这些配置允许这种丢失。"
-"With the final settings of {0}, a disconnected master lost messages. A producer that kept its old route lost {1}, and one that followed the routes lost {2}. {3}":
-  "在 {0} 的最终配置下，Master 断网导致消息丢失。沿用旧路由的生产者丢失了{1}，跟随路由变化的生产者丢失了{2}。{3}"
 "After the last step, {0} requires more replicas than it has, and acknowledges no message.":
   "最后一步之后，{0} 要求的副本数多于实际数量，不会确认任何消息。"
 "Set inSyncReplicas and minInSyncReplicas to at most {0}.":

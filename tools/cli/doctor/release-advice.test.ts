@@ -78,7 +78,7 @@ for (const [paths, from, to] of upgrades)
     ];
     for (const text of withNewest) assert.deepEqual(countsIn(text, take), countsOf(take));
 
-    const rehearsal = await dryRun(paths, { from, to, verbose: false });
+    const rehearsal = await dryRun(paths, { from, to });
     const withNamed = [
       rehearsal.printed.slice(0, rehearsal.printed.lastIndexOf('\n{')),
       ...['runbook.md', 'runbook.html'].map((name) => String(rehearsal.written.get(name))),
@@ -101,7 +101,7 @@ test('every command first says that DLedger mode on 5.5.1 adds a loss after one 
   assert.match(await printed('releases', dledger, '--from', '4.9.7'), /^Adds 5\.5\.1: After one crash, a DLedger/);
   const first = /^Compared with 4\.9\.7, 5\.5\.1 adds [^:]*: after one crash, a DLedger/m;
   assert.match((await report(dledger, '--version', '4.9.7')).releaseAdvice[0]!.text, first);
-  const rehearsal = await dryRun([dledger], { from: '4.9.7', to: '5.5.1', verbose: false });
+  const rehearsal = await dryRun([dledger], { from: '4.9.7', to: '5.5.1' });
   assert.match(rehearsal.printed, first);
   assert.match(rehearsal.printed, /"go ahead":\n- This upgrade adds a way to lose messages .*After one crash/);
 });

@@ -44,7 +44,7 @@ for (const [line, right] of testVariants(refused))
 test('options that npm shares with Switchlab, such as --dry-run, work without --', onlyInFullRun, async () => {
   const steps = await npmRun('rehearse configs/samples/production-4.9 --dry-run -- --from reference:old');
   assert.equal(steps.exitCode, 2, steps.stderr);
-  assert.match(steps.stdout, /^This dry run starts nothing\.[^]*^\[1\/\d+\] stop \(namesrv-1\)$/m);
+  assert.match(steps.stdout, /^Result: [^]*dry\s+run/m);
   const doctor = await npmRun('doctor configs/samples/production --json');
   assert.equal((JSON.parse(doctor.stdout) as { schema: number }).schema, 1);
   const offline = await npmRun('conformance --offline -- features/none --target apache:latest');

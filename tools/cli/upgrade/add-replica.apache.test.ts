@@ -20,5 +20,5 @@ test('on 5.5.1 the replica joins too, and the rehearsal finds that a disconnecte
     expectedExitCode: 1,
   });
   t.diagnostic(JSON.stringify(failover));
-  assert.ok(failover!.disconnected![0]!.lost! > 0);
+  assert.ok(failover!.disconnected[0]!.lost > 0);
 });

@@ -6,6 +6,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { filesBelow } from '../../lab/machine/results-contents.ts';
 import { writeResultsMarker } from '../../lab/machine/results-marker.ts';
+import type { StepsFile } from '../../operate/upgrade/runbook/steps-file.ts';
 import { dryRunIn } from './dry-run-command.fixture.ts';
 
 const inProject = (pattern: string) => globSync(path.join(projectRoot, pattern));
@@ -33,18 +34,19 @@ test('no runbook is written for a release that nobody named', async () => {
 test('a single group is closed before its slaves stop, unless that risk is accepted by name', async () => {
   await using folder = await temporaryFolder();
   const restart = [...singleGroup, '--goal', 'restart', '--from', '5.5.1', '--to', '5.5.1'];
-  const closed = await dryRunIn(folder.path, restart);
-  assert.match(closed.stdout, /^\[1\/\d+\] forbid writes.*\n.* wait: caught up.*\n.* stop /m);
+  const verbs = () => (JSON.parse(read(folder.path, 'run/steps.json')) as StepsFile).steps.map(({ verb }) => verb);
+  await dryRunIn(folder.path, restart);
+  assert.deepEqual(verbs().slice(0, 3), ['forbid writes', 'wait', 'stop']);
   const entry = '- { finding: upgrade/half-written-message-survives-crash, reason: our consumers use no tags }';
   writeFileSync(path.join(folder.path, 'accept.yaml'), entry);
-  const open = await dryRunIn(folder.path, [...restart, '--accept', 'accept.yaml']);
-  assert.match(open.stdout, /^\[1\/\d+\] stop /m);
+  await dryRunIn(folder.path, [...restart, '--accept', 'accept.yaml']);
+  assert.equal(verbs()[0], 'stop');
 });
 
 test('recheckReputOffsetFromCq is an open decision, and is set only on request', async () => {
   await using folder = await temporaryFolder();
   const dledger = [...inProject('matrix/modes/dledger'), '--goal', 'new-release', '--from', '5.3.3', '--to', '5.5.1'];
-  const decision = /--configure recheckReputOffsetFromCq=true.*\(upgrade\/dledger-crash-hides-messages\)/;
+  const decision = /finding: upgrade\/dledger-crash-hides-messages.*\n.*recheckReputOffsetFromCq=true .* unproved/;
   assert.match((await dryRunIn(folder.path, dledger)).stdout, decision);
   assert.doesNotMatch(read(folder.path, 'run/window.md'), /recheckReputOffsetFromCq/);
   const chosen = await dryRunIn(folder.path, [...dledger, '--configure', 'recheckReputOffsetFromCq=true']);
@@ -76,7 +78,7 @@ test('a repeated --name moves aside a real rehearsal, and results that have no c
   await dryRunIn(folder.path, upgrade);
   writeFileSync(path.join(results, 'verdict.json'), '{}');
   writeResultsMarker(results, filesBelow(results));
-  assert.match((await dryRunIn(folder.path, upgrade)).stdout, /The earlier results are now in results\/run\.1\./);
+  assert.match((await dryRunIn(folder.path, upgrade)).stdout, /results\s+are\s+now\s+in\s+results\/run\.1\./);
   assert.deepEqual(
     [read(folder.path, 'run.1/verdict.json'), existsSync(path.join(results, 'verdict.json'))],
     ['{}', false],

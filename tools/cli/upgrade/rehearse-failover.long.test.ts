@@ -5,6 +5,7 @@ import { type TestContext, test } from 'node:test';
 import { parse, stringify } from 'yaml';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
+import type { ComparedSide, FailureComparison } from '../../operate/upgrade/guarantees/failure-costs.ts';
 import { type RehearsalJson, rehearse, writeCluster } from './rehearse.fixture.ts';
 
 const files = [
@@ -23,20 +24,25 @@ async function rehearsed(t: TestContext, plan: string) {
   const cluster = { plan, files, stores: {} };
   await writeCluster(folder.path, cluster);
   const { exitCode, all, stdout } = await rehearse(t, folder.path, cluster, { more: ['--json'], wayBack: true }).run;
-  const { failover, wayBack } = JSON.parse(stdout) as RehearsalJson;
+  const { failover, failures, wayBack } = JSON.parse(stdout) as RehearsalJson;
   assert.equal(wayBack?.failure, null, all);
   assert.ok(failover!.elections![0]!.stoppedMs! > 0, all);
   assert.ok(wayBack.stoppedMs! > 0, all);
   assert.match(all, /\[undo .*, elect /);
-  return { exitCode, all, group: failover!.groups[0]!, disconnected: failover!.disconnected![0]! };
+  return { exitCode, all, group: failover!.groups[0]!, disconnected: failover!.disconnected[0]!, failures: failures! };
 }
 
 test('the trial failover loses nothing after a plan that keeps the group synchronous', async (t) => {
-  const { exitCode, all, group, disconnected } = await rehearsed(t, intoControllerMode);
+  const { exitCode, all, group, disconnected, failures } = await rehearsed(t, intoControllerMode);
   assert.equal(exitCode, 2, all);
   assert.ok(group.sent > 0, all);
   assert.deepEqual([group.wasSynchronous, group.acknowledged, group.lost], [true, 0, 0]);
   assert.equal(disconnected.lost, 0, all);
+  const [{ before, after }] = failures as [FailureComparison];
+  const resultsOf = ({ costs }: ComparedSide) =>
+    Object.values(costs).map((cost) => `${cost.writesContinue} ${cost.loss}`);
+  assert.deepEqual(resultsOf(before!), ['no no', 'no no', 'no no'], all);
+  assert.deepEqual(resultsOf(after), ['yes no', 'yes no', 'yes no'], all);
 });
 
 test('the trial failover detects message loss if the plan omits the "keep synchronous" step', async (t) => {

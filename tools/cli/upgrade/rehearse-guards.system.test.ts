@@ -128,7 +128,7 @@ test(
 );
 
 test("--dry-run --json prints the plan's steps", async (t) => {
-  const says = [/^\[1\/13\] /m, /^Runbook: /m];
+  const says = [/^\[1\/13\] /m, /^Runbook /m];
   const stdout = await guarded(t, { plan: 'master-slave-aligned', more: ['--dry-run', '--json'], exitCode: 2, says });
   const { plan, steps } = JSON.parse(stdout) as Verdict;
   assert.equal(plan, 'master-slave-aligned');

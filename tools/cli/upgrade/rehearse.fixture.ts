@@ -8,6 +8,8 @@ import { startCommand } from '../../base/command.fixture.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { filesBelow } from '../../lab/machine/results-contents.ts';
 import { isResultFileName } from '../../lab/machine/results-layout.ts';
+import type { FailureCost } from '../../suite/failures/costs.ts';
+import type { FailureComparison } from '../../operate/upgrade/guarantees/failure-costs.ts';
 import type { FailoverTrialResults } from '../../operate/upgrade/guarantees/failover-trial.ts';
 
 const goldenStores = path.join(projectRoot, 'golden/store');
@@ -25,7 +27,8 @@ export interface UsersCluster {
 /** The output of `rehearse --json`. */
 export interface RehearsalJson {
   readonly steps: readonly { readonly outcome: string }[];
-  readonly failover: FailoverTrialResults | null;
+  readonly failover: (FailoverTrialResults & { readonly disconnected: readonly FailureCost[] }) | null;
+  readonly failures: readonly FailureComparison[] | null;
   readonly wayBack: { readonly failure: unknown; readonly stoppedMs?: number } | null;
 }
 

@@ -103,8 +103,10 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
 
   'tools/operate/convert': [...base, ...server('config message raft dledger store ha'), ...lab('machine')],
   'tools/operate/watch': [...base, ...clients, ...model('cluster deployment'), ...lab('machine')],
+  // A rehearsal measures failures with the run of `--cluster`, and identifies its inputs as the matrix's cache does.
   'tools/operate/upgrade': [
     ...wholeLab,
+    ...suite('failures matrix'),
     ...server('access'),
     ...model('deployment procedures comparison'),
     ...operate('doctor'),

@@ -83,6 +83,6 @@ test('the installed package rehearses an upgrade of the sample files', async () 
     { expectsInconclusive: true },
   );
   assert.equal(code, 2, all);
-  assert.match(all, /No acknowledged message was lost/);
+  assert.match(all, /NameServers .* 0 of [\d,]+ [^]*^Master killed .*nothing lost/m);
   assert.ok(existsSync(path.join(user.folder, 'test-results/upgrade/runbook.html')), all);
 });

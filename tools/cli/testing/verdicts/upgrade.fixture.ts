@@ -29,7 +29,6 @@ function outputsOf(folder: string, run: { exitCode?: number | undefined; stdout:
       ['window.html', 'window.md', 'hosts'].filter((name) => existsSync(path.join(results, name))),
       [],
     );
-    assert.doesNotMatch(run.stderr, /Maintenance window:/);
   }
   const page = readFileSync(path.join(results, 'runbook.html'), 'utf8');
   return { exitCode: run.exitCode, terminal: run.stderr, json, page };
@@ -114,7 +113,7 @@ export const upgradeCases: readonly VerdictCase[] = [
     command: 'rehearse',
     when: "the steps work, but only on Switchlab's own server",
     outcome: 'undecided',
-    says: /Not ready yet[^]*Does this procedure work\? Yes/,
+    says: /Not ready yet[^]*Rehearse all steps on Apache/,
     isSlow: true,
     run: (folder) => rehearsal(folder, [...pairWithController, '--plan', 'master-slave-aligned', '--no-failover']),
   },

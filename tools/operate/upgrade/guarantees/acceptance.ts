@@ -6,6 +6,8 @@ export interface AcceptableRisk {
   /** The name that follows `upgrade/` in an `--accept` entry. Users' files contain it, so it must not change. */
   readonly name: string;
   readonly text: string;
+  /** A sentence or two for the last screen. Default: the beginning of `text`. */
+  readonly summary?: string | undefined;
   /**
    * The id of the known issue that is the same risk. That issue's entry accepts this risk too, and is the entry that
    * Switchlab suggests.
@@ -16,9 +18,9 @@ export interface AcceptableRisk {
 export interface AcceptanceResult {
   /** The names of the risks that no `--accept` entry covers. */
   readonly open: readonly string[];
-  /** The names of the fewest `--accept` entries that would cover all open risks. */
-  readonly missing: readonly string[];
-  readonly accepted: readonly (AcceptableRisk & Pick<AcceptanceEntry, 'reason'>)[];
+  /** Everything that an entry can accept, whether it is open or not. */
+  readonly all: readonly AcceptableRisk[];
+  readonly accepted: readonly (AcceptableRisk & AcceptanceEntry)[];
   /** The `upgrade/` entries of the `--accept` file that match no risk. */
   readonly unused: readonly AcceptanceEntry[];
   /** The entries of the `--accept` file that are meant for the doctor, and have no effect on an upgrade. */
@@ -44,22 +46,20 @@ export function applyAcceptances(
   const named = (name?: string) =>
     acceptances.find(({ finding }) => name !== undefined && finding === upgradeFindingPrefix + name);
   const entryOf = ({ name, sameAs }: AcceptableRisk) => named(name) ?? named(sameAs);
-  const known = new Set(
-    [...[...points, ...existing].flatMap(({ name, sameAs = name }) => [name, sameAs]), trialLossRiskName].map(
-      (name) => upgradeFindingPrefix + name,
-    ),
-  );
-  const open = points.filter((point) => entryOf(point) === undefined);
   const ofTrial: AcceptableRisk = {
     name: trialLossRiskName,
     text: t`A failover can lose acknowledged messages, as the old settings allowed.`,
   };
+  const all = [...points, ...existing, ofTrial];
+  const known = new Set(
+    all.flatMap(({ name, sameAs = name }) => [name, sameAs]).map((name) => upgradeFindingPrefix + name),
+  );
   return {
-    open: [...new Set(open.map(({ name }) => name))],
-    missing: [...new Set(open.map(({ name, sameAs }) => sameAs ?? name))],
-    accepted: [...points, ...existing, ofTrial].flatMap((point) => {
+    open: [...new Set(points.filter((point) => entryOf(point) === undefined).map(({ name }) => name))],
+    all,
+    accepted: all.flatMap((point) => {
       const entry = entryOf(point);
-      return entry === undefined ? [] : { name: point.name, text: point.text, reason: entry.reason };
+      return entry === undefined ? [] : Object.assign({}, point, entry);
     }),
     unused: acceptances.filter(({ finding }) => finding.startsWith(upgradeFindingPrefix) && !known.has(finding)),
     ofDoctor: acceptances.filter(({ finding }) => !finding.startsWith(upgradeFindingPrefix)),
@@ -88,15 +88,24 @@ export function acceptanceNotes(settlement: AcceptanceResult): string[] {
 }
 
 /**
- * Returns the `--accept` entries that would cover the open risks, for the user to copy. Their reasons are empty, so the
- * entries are refused until the user writes one.
- * @param shown the names of the risks that the trial failovers have triggered
+ * Returns a risk for each of the fewest entries that would cover all open risks.
+ * @param met the names of the risks that the trials have triggered, or are expected to
  */
-export function suggestAcceptEntries({ missing, accepted }: AcceptanceResult, shown: readonly string[] = []): string[] {
-  const names = [...new Set([...missing, ...shown.filter((name) => accepted.every((point) => point.name !== name))])];
-  if (names.length === 0) return [];
-  return [
-    t`To accept a decision or a risk, copy its entry into a YAML file, write the reason, and pass the file with --accept:`,
-    ...names.map((name) => `- { finding: ${upgradeFindingPrefix}${name}, reason: "" }`),
+export function openEntries({ open, all, accepted }: AcceptanceResult, met: readonly string[]): AcceptableRisk[] {
+  const names = [
+    ...all.filter(({ name }) => open.includes(name)).map(({ name, sameAs }) => sameAs ?? name),
+    ...met.filter((name) => accepted.every((point) => point.name !== name)),
   ];
+  return Array.from(new Set(names), (name) => riskOfEntry(name, all));
+}
+
+/** Returns a risk for each entry that accepts something. */
+export function acceptedEntries({ all, accepted }: AcceptanceResult): AcceptableRisk[] {
+  const names = accepted.map(({ finding }) => finding.slice(upgradeFindingPrefix.length));
+  return Array.from(new Set(names), (name) => riskOfEntry(name, all));
+}
+
+function riskOfEntry(name: string, all: readonly AcceptableRisk[]): AcceptableRisk {
+  const risk = all.find((point) => point.name === name) ?? all.find(({ sameAs }) => sameAs === name);
+  return { text: '', ...risk, name };
 }

@@ -25,9 +25,8 @@ export function guaranteeChangeMessages(
   const byText = Map.groupBy(
     changes.filter((change) => !isDanger(change)),
     (change) => {
-      const { guarantee, before, after, member } = change;
-      const advice = adviceOn(change, sizes.get(member.group)!.length, files.to);
-      return t`${translated(guaranteeDescriptions[guarantee].title)} is ${translated(before)} now, and ${translated(after)} after the upgrade. ${advice}`;
+      const advice = adviceOn(change, sizes.get(change.member.group)!.length, files.to);
+      return t`${differenceText(change)} ${advice}`;
     },
   );
   const lost = Map.groupBy(changes.filter(isDanger), ({ member }) => member.group);
@@ -42,10 +41,21 @@ export function guaranteeChangeMessages(
       return {
         name: sameText[0]!.guarantee,
         text: t`Decide before you begin, for ${[...groups].join(', ')}: ${text}`,
+        summary: summaryOf(sameText[0]!),
         sameAs: issueOf(sameText[0]!, files.to)?.id,
       };
     }),
   };
+}
+
+function differenceText({ guarantee, before, after }: PlannedGuaranteeChange): string {
+  return t`${translated(guaranteeDescriptions[guarantee].title)} is ${translated(before)} now, and ${translated(after)} after the upgrade.`;
+}
+
+function summaryOf(change: PlannedGuaranteeChange): string {
+  if (change.guarantee === 'flush' && change.after === 'SYNC_FLUSH')
+    return t`With SYNC_FLUSH, every send waits for the disk, which lowers throughput.`;
+  return differenceText(change).replace(/^./, (letter) => letter.toUpperCase());
 }
 
 /**

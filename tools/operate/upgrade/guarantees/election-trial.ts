@@ -1,8 +1,10 @@
 import { ConditionFailure } from '../../../base/errors.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
+import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
-import { awaitGroupMaster, processOf } from '../../../lab/upgrade/site.ts';
+import { awaitGroupMaster, isRunning, processOf, type Site } from '../../../lab/upgrade/site.ts';
 import { TimelineCheck } from '../../../lab/assertions/group/timeline-check.ts';
 import type { UpgradeRun } from '../../../lab/upgrade/upgrade-run.ts';
 
@@ -14,6 +16,16 @@ export interface ElectionTrialResult {
    * old master was down.
    */
   readonly stoppedMs: number | null;
+}
+
+/** Returns the running groups whose master the controllers can replace. */
+export function electableGroups({ brokers }: Site): string[] {
+  const electable = brokers.filter((member) => {
+    const { config } = member.prepared;
+    return isRunning(member) && roleModeOf(config) === 'elected' && !isSettingTrue(config.asyncLearner);
+  });
+  const groups = Map.groupBy(electable, ({ group }) => group!);
+  return [...groups].flatMap(([group, replicas]) => (replicas.length > 1 ? group : []));
 }
 
 /**

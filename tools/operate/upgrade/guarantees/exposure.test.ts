@@ -24,7 +24,7 @@ test('a group whose master does not wait for the disk can lose messages, however
 
 test('the runbook names every rare loss that the result counts', async () => {
   for (const files of [fixedRolesSite(), nightSite()]) {
-    const { printed, written } = await dryRunOf(files, { to: '5.5.1', verbose: false });
+    const { printed, written } = await dryRunOf(files, { to: '5.5.1' });
     const rare = exposureIn(printed).knownLosses!.filter(({ isGrave }) => !isGrave);
     assert.match(printed, new RegExp(`under rare conditions: ${rare.length},`));
     const findings = String(written.get('findings.md')).replaceAll('\\', '');
@@ -38,7 +38,7 @@ test('a DLedger group with SYNC_FLUSH is told that its mode ignores the key', as
   const member = (i: number) =>
     `brokerName=orders\nbrokerIP1=mq${i}\nnamesrvAddr=ns:9876\nflushDiskType=SYNC_FLUSH\nenableDLegerCommitLog=true\ndLegerGroup=orders\ndLegerPeers=${peers}\ndLegerSelfId=n${i}\n`;
   const files = Object.fromEntries([0, 1, 2].map((i) => [`member-${i}.conf`, member(i)]));
-  const { printed } = await dryRunOf(files, { from: '4.9.7', to: '5.5.1', goal: 'new-release' });
-  assert.match(printed, /DLedger mode ignores flushDiskType, and the sends to orders do not wait/);
+  const { printed } = await dryRunOf(files, { from: '4.9.7', to: '5.5.1', goal: 'new-release', verbose: false });
+  assert.match(printed, /DLedger mode ignores flushDiskType, and the sends to\s+orders\s+do not wait/);
   assert.doesNotMatch(printed, /\(ASYNC_FLUSH\)/);
 });

@@ -99,6 +99,25 @@ export function exposureSentences(exposure: DataLossExposure): string[] {
   return all.length > 0 ? all : [t`No loss is known, which does not prove that there is none.`];
 }
 
+/** Says how these groups can lose messages after the upgrade, other than by a risk that needs an `--accept` entry. */
+export function standingLossSentences(
+  exposure: DataLossExposure,
+  groups: readonly string[],
+  entries: readonly string[],
+): string[] {
+  const { knownLosses, asynchronousGroups, unflushedGroups, dledgerGroups = [] } = exposure;
+  const among = (some: readonly string[]) => some.filter((group) => groups.includes(group));
+  const bySettings = lossesBySettings({
+    knownLosses,
+    asynchronousGroups: among(asynchronousGroups),
+    unflushedGroups: among(unflushedGroups),
+    dledgerGroups: among(dledgerGroups),
+  });
+  if (knownLosses === null) return [...bySettings, t`The known issues of this release are not recorded.`];
+  const grave = knownLosses.filter(({ id, isGrave }) => isGrave && !entries.includes(id));
+  return [...bySettings, ...grave.map(({ title }) => title)];
+}
+
 /** Lists the known issues that lose messages under rare conditions, and that the cluster has before the upgrade too. */
 export function remainingRareLossTexts({ knownLosses }: DataLossExposure): string[] {
   return (knownLosses ?? [])
@@ -127,6 +146,6 @@ function lossesBySettings(exposure: DataLossExposure): string[] {
 
 const groupsNamedMax = 8;
 
-function groupsText(groups: readonly string[]): string {
-  return groups.length > groupsNamedMax ? translatedCount(groups.length, 'group') : groups.join(', ');
+export function groupsText(groups: readonly string[], namedMax = groupsNamedMax): string {
+  return groups.length > namedMax ? translatedCount(groups.length, 'group') : groups.join(', ');
 }

@@ -9,7 +9,6 @@ import type { Load } from '../../../lab/upgrade/load/load.ts';
 import { isRunning, processOf, type Site, type SiteMember, awaitGroupMaster } from '../../../lab/upgrade/site.ts';
 import { logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { isSynchronous } from '../../../lab/upgrade/script/synchronous-replication.ts';
-import type { DisconnectionTrialResult } from './disconnection-trial.ts';
 import type { ElectionTrialResult } from './election-trial.ts';
 import { absentKeys } from '../../../lab/judge/account.ts';
 import { arrivalEvidence } from '../../../lab/judge/history/messages-reading.ts';
@@ -35,11 +34,6 @@ export interface GroupFailoverResult {
 export interface FailoverTrialResults {
   readonly groups: readonly GroupFailoverResult[];
   readonly skipped: readonly { readonly group: string; readonly reason: string }[];
-  /**
-   * The results of disconnecting a master: one for each distinct configuration of a group in controller mode that has a
-   * slave.
-   */
-  readonly disconnected?: readonly DisconnectionTrialResult[];
   /**
    * The results of killing a master and letting the controllers replace it: one for each group in controller mode that
    * has a slave. Present only if the rollback is rehearsed.

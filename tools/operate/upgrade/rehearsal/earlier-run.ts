@@ -32,6 +32,11 @@ export function preserveEarlierRun(folder: string): string | null {
   return mayBeEdited || existsSync(path.join(folder, 'verdict.json')) ? moveAside(folder) : null;
 }
 
+/** Whether each run writes this file anew from its verdict and the user's files. */
+export function isWrittenForUser(name: string): boolean {
+  return editable.test(name) || name === 'verdict.json' || name === checksumsFileName;
+}
+
 export function recordChecksums(folder: string): void {
   try {
     writeFileSync(path.join(folder, checksumsFileName), `${JSON.stringify(checksumsOf(folder), null, 1)}\n`);

@@ -50,7 +50,7 @@ test('a measured outage that the runbook does not announce prevents "go ahead"',
   const { files, runbook } = await runbookForFiles(pair, releases);
   assert.deepEqual(
     runbook.overview.map((cells) => cells[3]),
-    ['Sends', 'continue', 'refused', 'refused'],
+    ['Writes stop', 'no', '2 to 9 minutes by hand', 'yes'],
   );
   const times = files.script.map((step, i) => ({ step, fromMs: i * 5_000, untilMs: (i + 1) * 5_000 }));
   const conclusionWithGapIn = (number: number) => {
@@ -99,6 +99,7 @@ test("the manual's plans get no warning, and a mistaken one gets the warning tha
     /not rehearsed.*plan\.yaml:2 \/opt\/ops\/silence-alerts\.sh[^]*"warnings": \[\]/,
   );
   const printed = await printedFor(move.replace(/.*freeze.*\n/, '').replace(/(.*start: master\n.*\n)(.*\n)/, '$2$1'));
-  assert.ok(printed.includes(/(?<=```text\n)plan\.yaml:[^`]*/.exec(manual)![0]), printed);
+  const words = (text: string) => text.replaceAll(/\s+/g, ' ');
+  assert.ok(words(printed).includes(words(/(?<=```text\n)plan\.yaml:[^`]*/.exec(manual)![0])), printed);
   assert.match(printed, /"conclusion": "do not"/);
 });

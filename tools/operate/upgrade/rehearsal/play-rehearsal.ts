@@ -1,8 +1,9 @@
+import { t } from '../../../base/text/language.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
 import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 import type { PlanResult } from '../../../lab/upgrade/run/plan-result.ts';
 import type { UpgradeRun } from '../../../lab/upgrade/upgrade-run.ts';
-import { type DisconnectionCase, disconnectionCasesOf } from '../guarantees/disconnection-trial.ts';
+import { electableGroups } from '../guarantees/election-trial.ts';
 import { runFailoverTrial, synchronousGroups, type FailoverTrialResults } from '../guarantees/failover-trial.ts';
 import { compareOriginalLog, type OriginalLogComparison } from '../stores/original-log.ts';
 import { awaitPendingOutcome, type PendingMessageOutcome } from '../stores/pending-outcome.ts';
@@ -28,8 +29,6 @@ export interface ScriptResult {
 export interface PlayedRehearsal {
   readonly result: ScriptResult;
   readonly upgrade: UpgradeRun;
-  /** The trials that remain. They depend on timing, so they must not share the machine with the rehearsal's cluster. */
-  readonly disconnections: readonly DisconnectionCase[];
 }
 
 /** The script of a rehearsal: the plan, the check of its messages, a trial failover, and the rollback. */
@@ -42,7 +41,7 @@ export async function playRehearsal(
   const synchronous = synchronousGroups(site);
   const executed = resultIn(userSite.withUserPaths, await runner.run());
   const checked = executed.outcome === 'completed' || executed.outcome === 'stopped';
-  onProgress('comparing acknowledged messages with stored messages', 'check');
+  onProgress(t`comparing acknowledged messages with stored messages`, 'check');
   const isUpgraded = executed.outcome === 'completed' && executed.harms.length === 0;
   if (isUpgraded) await upgrade.audit();
   const goesBack = wayBack && isUpgraded && runner.noReturn === null;
@@ -56,12 +55,12 @@ export async function playRehearsal(
   const pending = await Promise.all(pendingGroups.map((group) => awaitPendingOutcome(group, site, deadline)));
 
   const triesFailover = failover && isUpgraded;
-  const disconnections = triesFailover ? disconnectionCasesOf(site, synchronous) : [];
-  if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters', 'kill');
+  const electable = electableGroups(site);
+  if (triesFailover) onProgress(t`trial failover: freezing the slaves, then killing the masters`, 'kill');
   const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, profile) : null;
 
   const hasAll = lostCount(messageCheck) === 0 && !messageCheck?.violations.some(isLoss);
-  const trial = killed && { restart: killed.restart, electable: disconnections.flatMap(({ groups }) => groups) };
+  const trial = killed && { restart: killed.restart, electable };
   const back = goesBack && hasAll ? await rehearseRollback(context, trial) : null;
   const result = {
     script: runner.script,
@@ -73,7 +72,7 @@ export async function playRehearsal(
     failover: killed && { ...killed.trial, elections: back?.elections },
     wayBack: back?.result ?? null,
   };
-  return { result, upgrade, disconnections };
+  return { result, upgrade };
 }
 
 function withAuditFindings(messageCheck: MessageCheck, { upgrade, userSite }: RollbackContext): MessageCheck {

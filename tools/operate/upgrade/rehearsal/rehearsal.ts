@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { readProfile, type Profile } from '../../../lab/settings/profile.ts';
 import { SetupError } from '../../../base/errors.ts';
+import { t } from '../../../base/text/language.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { capabilities, type Capability } from '../../../lab/targets/capabilities.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -15,11 +16,7 @@ import {
   expandPlanToScript,
   expectedMasters,
 } from '../../../lab/upgrade/script/script.ts';
-import {
-  type DisconnectionTrialResult,
-  type DisconnectionCase,
-  runDisconnectionTrial,
-} from '../guarantees/disconnection-trial.ts';
+import type { FailureComparison } from '../guarantees/failure-costs.ts';
 import type { SiteAccess } from '../site/access/site-access.ts';
 import { siteTlsOf } from '../site/tls/site-tls.ts';
 import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
@@ -32,7 +29,8 @@ import { doctorNotes, type UserFiles } from './notes/doctor-notes.ts';
 import { checkUserStores, copyUserStores } from '../stores/user-stores.ts';
 import { prepareUserSite, type UserSite } from '../site/user-site.ts';
 import { createScratchFolder, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
-import { type RehearsalEvidence, judgeRehearsal, rehearsalHistories } from './result/history-verdict.ts';
+import { type RehearsalEvidence, judgeRehearsal } from './result/history-verdict.ts';
+import { readHistory } from '../../../lab/run/history-file.ts';
 import { UpgradeRun } from '../../../lab/upgrade/upgrade-run.ts';
 import { auditNotes } from '../../../lab/run/notes.ts';
 import { type PlayedRehearsal, playRehearsal, type ScriptResult } from './play-rehearsal.ts';
@@ -78,10 +76,19 @@ export interface RehearsalResult extends ScriptResult {
    * `evidence`.
    */
   readonly shownIssues?: readonly string[];
-  /** Those of `shownIssues` that the cluster has before the upgrade too. They do not stand in its way. */
+  /** The known issues that the cluster has before the upgrade too. A check that they fail does not stand in its way. */
   readonly presentIssues?: readonly string[];
   /** The checks that the audit has left out, each with the reason. */
   readonly notChecked?: readonly string[];
+  /** When each step began, and how many ordinary messages had been acknowledged by then. */
+  readonly stepStarts?: readonly StepStart[];
+  /** What failures cost before and after the upgrade. Absent if that was not measured. */
+  readonly failures?: readonly FailureComparison[];
+}
+
+interface StepStart {
+  readonly atMs: number;
+  readonly acknowledged: number;
 }
 
 const messagesPerSecond = 100;
@@ -98,6 +105,7 @@ export class Rehearsal implements AsyncDisposable {
   readonly #profile: Profile;
   readonly #shownIssues: string[] = [];
   readonly #notChecked = new Set<string>();
+  readonly #stepStarts: StepStart[] = [];
   #script: ScriptStep[] | undefined;
 
   private constructor(
@@ -138,9 +146,12 @@ export class Rehearsal implements AsyncDisposable {
    * stands in for its master.
    */
   script(): ScriptStep[] {
-    const { site } = this.#userSite;
-    this.#script ??= expandPlanToScript(this.#options.plan, site, expectedMasters(site));
+    this.#script ??= this.scriptFor(this.expectedMasters);
     return this.#script;
+  }
+
+  scriptFor(masters: InitialMasters): ScriptStep[] {
+    return expandPlanToScript(this.#options.plan, this.#userSite.site, masters);
   }
 
   get expectedMasters(): InitialMasters {
@@ -166,7 +177,7 @@ export class Rehearsal implements AsyncDisposable {
     const { site, withUserPaths } = this.#userSite;
     const copied = { ...this.#options, userSite: this.#userSite, script: this.script() };
     const userStores = await copyUserStores(copied, this.#disposal.signal);
-    onProgress('starting the cluster in its pre-upgrade state', 'start');
+    onProgress(t`starting the cluster in its pre-upgrade state`, 'start');
     const setup = {
       cluster: site.cluster,
       profile: this.#profile,
@@ -183,18 +194,17 @@ export class Rehearsal implements AsyncDisposable {
       // The script has audited the upgraded cluster, and its trial failover leaves the brokers down.
       return played.result.wayBack?.failure === null;
     });
-    const { result, upgrade, disconnections } = played;
-    const disconnected = await this.#disconnectMasters(disconnections);
-    const evidence = judgeRehearsal(rehearsalHistories(evidenceFolder));
+    const { result, upgrade } = played;
+    const evidence = judgeRehearsal(readHistory(evidenceFolder));
     const violations = upgrade
       .unexplained(evidence.violations)
       .map((violation) => Object.assign(violation, { text: withUserPaths(violation.text) }));
     return {
       ...result,
-      failover: result.failover && { ...result.failover, disconnected },
       evidence: { ...evidence, violations },
       shownIssues: this.#shownIssues,
-      presentIssues: presentIssuesOf(this.files).filter((id) => this.#shownIssues.includes(id)),
+      presentIssues: presentIssuesOf(this.files),
+      stepStarts: this.#stepStarts,
       notChecked: [...this.#notChecked],
     };
   }
@@ -215,27 +225,17 @@ export class Rehearsal implements AsyncDisposable {
         else if (kind === auditNotes.skipped) this.#notChecked.add(capabilities[value as Capability]);
         else onProgress(text);
       },
-      onEvent: (event) => onEvent(eventIn(withUserPaths, event)),
+      onEvent: (event) => {
+        if (event.kind === 'step started')
+          this.#stepStarts.push({ atMs: event.atMs, acknowledged: event.load.acknowledged });
+        onEvent(eventIn(withUserPaths, event));
+      },
       mayGoOn: async (step) => {
         const goesOn = (await mayGoOn?.(step)) ?? true;
         this.#disposal.signal.throwIfAborted();
         return goesOn;
       },
     });
-  }
-
-  async #disconnectMasters(cases: readonly DisconnectionCase[]): Promise<DisconnectionTrialResult[]> {
-    const results: DisconnectionTrialResult[] = [];
-    for (const [i, trialCase] of cases.entries()) {
-      this.#disposal.signal.throwIfAborted();
-      this.#options.onProgress(
-        `trial failover: disconnecting a master with the settings of ${trialCase.groups.join(', ')}`,
-        'disconnect',
-      );
-      const evidenceFolder = path.join(this.#options.evidenceFolder, 'server-logs', `disconnected-${i + 1}`);
-      results.push(await runDisconnectionTrial(trialCase, { ...this.#options, evidenceFolder }, this.#resources));
-    }
-    return results;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,49 +1,37 @@
 import path from 'node:path';
-import { writeFileSync } from 'node:fs';
-import { inLanguage, t, translated } from '../../../base/text/language.ts';
-import type { PlanEvent } from '../../../lab/upgrade/run/plan-result.ts';
-import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
-import type { RehearsalPosition } from './interrupted.ts';
-import { measuredOutages } from './result/measured-outages.ts';
-import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
-import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { estimateText } from '../../../base/text/estimates.ts';
+import { inLanguage, t, translated } from '../../../base/text/language.ts';
+import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
+import { within } from '../../../base/waiting/within.ts';
+import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';
+import { createScratchFolder } from '../../../lab/machine/ownership.ts';
+import { reapOrphans } from '../../../lab/machine/process-registry.ts';
+import { startCleanupProcess } from '../../../lab/machine/watcher.ts';
+import type { Target } from '../../../lab/targets/target.ts';
+import { absoluteTargetList, isTargetFile } from '../../../lab/targets/targets.ts';
 import { readWorkDurations } from '../../../lab/targets/work-durations.ts';
-import { estimatePhaseDurations, RehearsalProgress } from './terminal/progress.ts';
-import { assessUpgrade } from './assessment.ts';
-import { suggestAcceptEntries } from '../guarantees/acceptance.ts';
-import { mistakeLines, obstacleLines, rehearsalCommandResult, stepLine } from './terminal/summary.ts';
-import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal/terminal.ts';
+import type { PlanEvent } from '../../../lab/upgrade/run/plan-result.ts';
+import { measureFailureCosts, measurementRounds } from '../guarantees/failure-costs.ts';
+import { type ComparedSetups, comparedSetupsOf } from '../guarantees/failure-setups.ts';
 import { NothingToDo } from '../plan/choose-plan.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
-import { createScratchFolder } from '../../../lab/machine/ownership.ts';
-import { displayText } from '../runbook/pages/display-text.ts';
-import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';
-import { reapOrphans } from '../../../lab/machine/process-registry.ts';
-import { type RehearseRequest, resolveRequest } from './request.ts';
-import { runbookOf } from '../runbook/runbook.ts';
-import { planScopeText } from '../plan/fit.ts';
-import { startCleanupProcess } from '../../../lab/machine/watcher.ts';
-import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
-import { dryRunScope, rehearsalScopeOf, summarizeRehearsedParts } from './result/scope.ts';
-import { within } from '../../../base/waiting/within.ts';
-import { writeRunbooks } from '../runbook/pages/write-runbooks.ts';
-import { writeStepsFile } from '../runbook/steps-file.ts';
-import { runbookSectionsOf } from '../runbook/around-steps.ts';
-import { instructionText } from '../runbook/instruction-text.ts';
-import {
-  rehearsalOutcomeOf,
-  rehearsalVerdictOf,
-  type RehearsalVerdict,
-  unfinishedParts,
-  isProcedureComplete,
-  risksShownByRehearsal,
-} from './result/verdict.ts';
-import { resultText } from '../../../base/text/result.ts';
-import { actionText } from '../../../lab/upgrade/verbs/verbs.ts';
+import { assessUpgrade } from './assessment.ts';
+import type { RehearsalPosition } from './interrupted.ts';
+import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
+import { jsonOf, reportRehearsal } from './report.ts';
+import { type RehearseArguments, type RehearseRequest, type ResolvedRequest, resolveRequest } from './request.ts';
 import type { GoAheadConclusion } from './result/conclusion.ts';
-import { exitCodeOf } from '../../../base/verdict.ts';
-import { exposureLines } from './result/answers.ts';
+import { digestOfInputs, restoreRehearsal, saveRehearsal } from './saved-rehearsal.ts';
+import { estimatePhaseDurations, type PhaseDurations, RehearsalProgress } from './terminal/progress.ts';
+import {
+  assessmentDetails,
+  changesSummary,
+  changesText,
+  eventText,
+  stepLine,
+  stepsText,
+  stepText,
+} from './terminal/terminal.ts';
 
 export interface RehearsalDialogue {
   readonly say: (text: string) => void;
@@ -96,8 +84,8 @@ async function runRehearsal(
   const resolved = await resolveRequest(request, held, () => {
     reached.kept = path.relative(userWorkingFolder(), evidenceFolder);
   });
-  const { settings, introduction, proxies, releaseQuestions, acceptances } = resolved;
-  const { plan, from, to, folder, shown } = settings;
+  const { settings, introduction, earlierRun } = resolved;
+  const { plan, from, to, folder } = settings;
   await reapOrphans();
   createScratchFolder(folder);
   await using _watcher = startCleanupProcess([folder]);
@@ -105,189 +93,116 @@ async function runRehearsal(
   const detail = (...lines: readonly string[]) => {
     if (verbose && lines.length > 0) say(`${lines.join('\n')}\n`);
   };
-  say(t`Plan ${plan.name}, from ${from.name} to ${to.name}: ${translated(plan.title)}`);
-  say(
-    `${options.dryRun ? t`This dry run starts nothing.` : t`The rehearsal runs on a local copy.`} ${t`Your hosts are not contacted.`}\n`,
-  );
-  if (plan.groups?.length) say(`${t`The steps change only these groups: ${plan.groups.join(', ')}.`}\n`);
-  if (resolved.earlierRun !== null) say(`${t`The earlier results are now in ${shown(resolved.earlierRun)}.`}\n`);
-  detail(...introduction);
+  detail(t`Plan ${plan.name}, from ${from.name} to ${to.name}: ${translated(plan.title)}`, ...introduction);
+  if (plan.groups?.length) detail(t`The steps change only these groups: ${plan.groups.join(', ')}.`);
   // Download the releases first, because the command line of a process is known only once its release is downloaded.
   if (!options.dryRun) await untilInterrupted(prepareTargets([from, to]));
-  const total = (): number => rehearsal.script().length;
-  await using rehearsal = await Rehearsal.prepare({
+  // Report nothing after an interruption: Ctrl-C also stops the servers, and the abandoned step must not report that as
+  // a failure.
+  await using rehearsal: Rehearsal = await Rehearsal.prepare({
     ...settings,
-    // Report no events after an interruption: Ctrl-C also stops the servers, and the abandoned step must not report
-    // that as a failure.
     onEvent(event) {
-      if (!interrupted.aborted) reportEvent(event, total(), verbose, dialogue, progress);
+      if (!interrupted.aborted) reportEvent(event, rehearsal, verbose, dialogue, progress);
     },
     onProgress(text, phase) {
-      if (interrupted.aborted) return;
-      say(`… ${text}`);
-      progress.begin(text, phase);
+      if (!interrupted.aborted) progress.begin(text, phase, verbose || phase !== undefined);
     },
     async mayGoOn(step) {
       if (confirm === undefined) return true;
       progress.pause();
-      say(`\nNext: ${stepText(step, total())}`);
+      say(`\nNext: ${stepText(step, rehearsal.script().length)}`);
       return await confirm();
     },
   });
   assertStoppedAlone(rehearsal.files);
-  const hasControllers = rehearsal.files.members.some(({ controllerAddress }) => controllerAddress !== null);
-  const registrationSeconds =
-    Number(
-      rehearsal.files.members.find(({ role }) => role === 'broker')!.prepared.config.registerNameServerPeriod ?? 30_000,
-    ) / 1000;
-  const phases = estimatePhaseDurations(
-    rehearsal.script(),
-    { ...settings, hasControllers, registrationSeconds },
-    readWorkDurations([from, to]),
-  );
-  using progress: RehearsalProgress = new RehearsalProgress(phases, (text) => {
-    // Repeat the progress only in verbose mode, because each step has already printed its own line.
-    if (verbose) say(text);
-  });
+  const setups = comparedSetupsOf(rehearsal.files, settings.overrides);
+  using progress: RehearsalProgress = new RehearsalProgress(phasesOf(rehearsal, settings, setups), say);
   const assessment = assessUpgrade(rehearsal, resolved, request.argv);
-  const { mistakes, dangers, risks, decisions, advice, fixFirst } = assessment;
-  const accepted = assessment.settlement.accepted.map(({ name }) => name);
-  say(`${exposureLines(assessment.exposure).join('\n')}\n`);
-  const names = { from: from.name, to: to.name };
-  const notes = [...mistakes, ...dangers, ...risks, ...decisions, ...fixFirst, ...assessment.notes];
-  const sayFindings = () => {
-    if (options.changes) say(`${changesText(rehearsal.changes, folder)}\n`);
-    else detail(changesSummary(rehearsal.changes));
-    for (const note of assessment.notes) detail(`Note: ${displayText(note)}`);
-    if (advice !== null) say(`${verbose ? advice : assessment.hazards}\n`);
-    for (const line of obstacleLines(assessment)) say(line);
+  const finish = (result: RehearsalResult | null, ended?: string): RehearseOutcome => {
+    const report = reportRehearsal({ request, resolved, rehearsal, assessment, result, ended });
+    detail(...report.details);
+    say(report.screen);
+    return report;
   };
-  /** Writes the runbook, prints the result, and returns the verdict with its fields for the JSON output. */
-  const finish = (result: RehearsalResult | null, { lines, summary, trials }: RehearsalVerdict) => {
-    // Use the script that actually ran: the controllers may have elected different masters than the dry run assumed.
-    const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
-    const final =
-      result === null
-        ? assessment
-        : { ...assessment, ...runbookSectionsOf({ ...files, proxies, releaseQuestions, acceptances }), dangers };
-    const rehearsed = result && {
-      steps: result.run.steps,
-      outcome: rehearsalOutcomeOf(result, accepted),
-      isComplete: isProcedureComplete(result),
-      trials,
-      lines,
-      summary,
-      scope: rehearsalScopeOf(settings, result),
-      outages: measuredOutages(result),
-      wayBack: result.wayBack,
-      unfinished: unfinishedParts(result),
-    };
-    const masters = result?.masters ?? rehearsal.expectedMasters;
-    const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
-    const { conclusion: verdict, outages, procedure, exposure } = runbook;
-    writeStepsFile(evidenceFolder, settings, files.script, result, { ...final, outages, conclusion: verdict });
-    const seen = result === null || rehearsed === null ? [] : risksShownByRehearsal(result, rehearsed.outcome);
-    const isAcceptable = verdict.kind === 'after changes' || (rehearsed?.outcome !== 'failed' && seen.length > 0);
-    const offer = rehearsed !== null && isAcceptable ? suggestAcceptEntries(final.settlement, seen) : [];
-    const evidence = [...summary, ...planScopeText(files)];
-    writeRunbooks(runbook, evidenceFolder);
-    const parts = result && summarizeRehearsedParts(settings, result);
-    const place = { folder: shown(evidenceFolder), argv: request.argv };
-    say(resultText(rehearsalCommandResult({ runbook, script: files.script, evidence, offer, parts, ...place })));
-    return { verdict, fields: { outcome: verdict.outcome, conclusion: verdict.kind, procedure, exposure } };
-  };
-
   if (options.dryRun) {
     await rehearsal.check();
-    const script = rehearsal.script();
-    detail(
-      `The runbook begins with the preparation: ${assessment.preparation.map(({ title }) => title.toLowerCase()).join('; ')}.`,
-    );
-    say(`${verbose ? stepsText(script) : script.map((step) => stepLine(step, script.length)).join('\n')}\n`);
-    sayFindings();
-    const { verdict, fields } = finish(null, { lines: [], summary: [], trials: [] });
-    const steps = script.map((step) => stepFields(step, { hand: step.hand.map(instructionText) }));
-
-    return {
-      verdict,
-      json: jsonOf({
-        plan: plan.name,
-        ...names,
-        ...fields,
-        scope: [dryRunScope()],
-        advice,
-        notes,
-        warnings: warningFields(script),
-        steps,
-      }),
-    };
+    detail(stepsText(rehearsal.script()));
   }
-  sayFindings();
-  for (const line of mistakeLines(rehearsal.script())) say(line);
-  const copying = settings.stores.size === 0 ? '' : ', plus the time to copy and read your stores';
-  say(`The rehearsal takes ${estimateText(progress.secondsLeft())}${copying}.`);
-  const result = await untilInterrupted(rehearsal.run());
-  const { lines, summary, trials } = rehearsalVerdictOf(result, accepted);
-  const scope = rehearsalScopeOf(settings, result);
+  if (options.changes) say(`${changesText(rehearsal.changes, folder)}\n`);
+  else detail(changesSummary(rehearsal.changes));
+  detail(...assessmentDetails(assessment));
+  if (options.dryRun) return finish(null);
+
+  const argumentOf = (target: Target) => targetArgument(target, settings, options);
+  const inputs = digestOfInputs(settings, rehearsal, argumentOf);
+  const mayRestore = options.accept !== undefined && earlierRun !== null && confirm === undefined;
+  const restored = mayRestore ? restoreRehearsal(earlierRun, evidenceFolder, inputs, rehearsal) : null;
+  if (restored !== null) return finish(restored.result, restored.ended);
+
+  if (mayRestore)
+    say(t`The earlier results do not have these files, releases, steps and options, so they are not used.`);
+  const copying = settings.stores.size === 0 ? '' : t`, plus the time to copy and read your stores`;
+  say(t`The rehearsal takes ${estimateText(progress.secondsLeft())}${copying}. Your hosts are not contacted.`);
+  if (assessment.mistakes.length + assessment.dangers.length + assessment.fixFirst.length > 0)
+    say(t`Your files or the plan need a correction in any case, which --dry-run shows at once.`);
+  let result = await untilInterrupted(rehearsal.run());
+  if (result.failover !== null) {
+    reached.where = 'while measuring the cost of failures';
+    progress.begin(t`measuring what failures cost before and after the upgrade`, 'failures');
+    const sayDetail = (line: string) => void (verbose && say(`      ${line}`));
+    const failures = await measureFailureCosts(setups, { ...settings, argumentOf, stop: interrupted, say: sayDetail });
+    result = { ...result, failures };
+  }
+  progress.pause();
+  saveRehearsal(evidenceFolder, inputs, result);
   say('');
-  detail(scope[0], ...lines.slice(1).filter((line) => ![...summary, ...trials].includes(line)));
-  const { verdict, fields } = finish(result, { lines, summary, trials });
-  const json = jsonOf({
-    plan: plan.name,
-    ...names,
-    exitCode: exitCodeOf(verdict),
-    ...fields,
-    scope,
-    advice,
-    notes,
-    lines,
-    checks: result.evidence?.checked,
-    notChecked: result.notChecked,
-    warnings: warningFields(result.script),
-    outages: measuredOutages(result),
-    skipped: (result.run.gaps ?? []).filter(({ isSkipped }) => isSkipped),
-    ...resultFields(result),
-  });
-  writeFileSync(path.join(evidenceFolder, 'verdict.json'), `${json}\n`);
-  return { verdict, json };
+  return finish(result);
+}
+
+function phasesOf(
+  rehearsal: Rehearsal,
+  settings: ResolvedRequest['settings'],
+  setups: readonly ComparedSetups[],
+): PhaseDurations {
+  const { from, to } = settings;
+  const { members } = rehearsal.files;
+  const { registerNameServerPeriod = 30_000 } = members.find(({ role }) => role === 'broker')!.prepared.config;
+  const extent = {
+    ...settings,
+    hasControllers: members.some(({ controllerAddress }) => controllerAddress !== null),
+    registrationSeconds: Number(registerNameServerPeriod) / 1000,
+    failureRounds: measurementRounds(setups, from.isReference && to.isReference),
+  };
+  return estimatePhaseDurations(rehearsal.script(), extent, readWorkDurations([from, to]));
+}
+
+/** Returns one of the rehearsal's two targets as `--target` would name it. */
+function targetArgument(target: Target, { from }: ResolvedRequest['settings'], options: RehearseArguments): string {
+  if (target.isReference) return `reference:${target.release}`;
+  const given = (target.name === from.name ? options.from : options.to) ?? '';
+  return isTargetFile(given) ? absoluteTargetList(given) : target.name;
 }
 
 function reportEvent(
   event: PlanEvent,
-  total: number,
+  rehearsal: Rehearsal,
   isVerbose: boolean,
   { say, reached }: RehearsalDialogue,
   progress: RehearsalProgress,
 ): void {
-  const text = eventText(event, total, isVerbose);
+  const script = rehearsal.script();
+  const text = eventText(event, script.length, isVerbose);
   if (text !== null) say(text);
   if ('title' in event) {
-    const phase = `${event.kind === 'step started' ? 'step' : 'undo'} ${event.number}` as const;
-    progress.begin(`${phase} of ${total}: ${event.title}`, phase);
-    reached.where = `in step ${stepLine(event, total, event.kind === 'rollback started')}`;
+    const { number } = event;
+    const isRollback = event.kind === 'rollback started';
+    const step = script[number - 1];
+    const beginsStage = step?.pass !== script[isRollback ? number : number - 2]?.pass;
+    const stage = translated(step?.stage ?? '');
+    const activity = isRollback
+      ? t`rolling back step ${number} of ${script.length}: ${stage}`
+      : t`step ${number} of ${script.length}: ${stage}`;
+    progress.begin(activity, `${isRollback ? 'undo' : 'step'} ${number}`, beginsStage && !isVerbose);
+    reached.where = `in step ${stepLine(event, script.length, isRollback)}`;
   } else if ('ms' in event) reached.where = `after step ${event.number}`;
-}
-
-function resultFields({ run, pending, failover, wayBack }: RehearsalResult): object {
-  return {
-    steps: run.steps.map(({ step, outcome, ms, reason, seen }) =>
-      stepFields(step, { outcome, ms: Math.round(ms), reason, seen }),
-    ),
-    pending,
-    failover,
-    wayBack:
-      wayBack === null ? null : { ms: Math.round(wayBack.ms), failure: wayBack.failure, stoppedMs: wayBack.stoppedMs },
-  };
-}
-
-function warningFields(script: readonly ScriptStep[]): object[] {
-  return warningsOf(script).map(({ rule, place, harm, remedy }) => ({ rule, place: place(), harm, remedy }));
-}
-
-function stepFields({ number, stage, action }: ScriptStep, more: object): object {
-  return { number, stage, action: actionText(action), ...more };
-}
-
-function jsonOf(value: object): string {
-  return JSON.stringify(value, null, 1);
 }

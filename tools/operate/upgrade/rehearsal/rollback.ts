@@ -1,5 +1,6 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { ConditionFailure, NotYet } from '../../../base/errors.ts';
+import { t } from '../../../base/text/language.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { longestDowntimes } from '../../../lab/upgrade/load/load.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
@@ -62,7 +63,7 @@ async function endTrial(
 ): Promise<ElectionTrialResult[]> {
   await restart();
   if (electable.length === 0) return [];
-  onProgress('trial failover: killing the masters, and waiting for an election', 'elect');
+  onProgress(t`trial failover: killing the masters, and waiting for an election`, 'elect');
   // Apache's brokers mix up their epochs if a master is replaced before it has written anything.
   await upgrade.load.awaitFlow(electable, warmUpMessageCount);
   await upgrade.awaitCopiedChanges();
@@ -83,7 +84,7 @@ async function rollBack({ userSite, upgrade, onProgress }: RollbackContext): Pro
     if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) throw thrown;
     return { ms: Date.now() - fromMs, failure: userSite.withUserPaths(thrown.message), messageCheck: null };
   }
-  onProgress('comparing the messages again after the rollback', 'last check');
+  onProgress(t`comparing the messages again after the rollback`, 'last check');
   const untilMs = Date.now();
   const stoppedMs = Math.max(0, ...longestDowntimes(load.attempts, fromMs, untilMs).map(({ ms }) => ms));
   return {

@@ -1,4 +1,4 @@
-import { t, translated } from '../../../base/text/language.ts';
+import { t } from '../../../base/text/language.ts';
 import { preparedCopiesOf } from '../../../lab/upgrade/instructions/prepared-files.ts';
 import { warningText, warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import { fileCommands } from './file-commands.ts';
@@ -12,6 +12,7 @@ import {
   addedIssuesOf,
   addedIssueTexts,
   needsAcceptance,
+  riskOfIssue,
   riskTexts,
   finalIssuesOf,
   auditedIssuesOf,
@@ -31,7 +32,7 @@ import { type PlannedGuaranteeChange, plannedGuaranteeChanges } from '../guarant
 import { earlySwitchDecisions } from './warnings/early-switches.ts';
 import { deletedClaimDecisions } from './warnings/lost-volumes.ts';
 import { busySlaveDecisions } from './warnings/busy-slaves.ts';
-import { unprovenSettingDecisions } from '../plan/unproven-settings.ts';
+import { unprovenSetting, unprovenSettingDecisions } from '../plan/unproven-settings.ts';
 import { verificationSections } from './checks/verification.ts';
 import { guessedCommandFilterOf } from '../platforms/withhold-guesses.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
@@ -52,6 +53,8 @@ export interface RunbookSections {
   readonly risks: readonly string[];
   /** What the user has to decide or answer before the first step. */
   readonly decisions: readonly string[];
+  /** Those of `decisions` that no entry can accept, because the steps depend on the answer. */
+  readonly questions?: readonly string[];
   /**
    * Which risks and decisions the `--accept` file has removed from `risks` and `decisions`, and which it could still
    * accept.
@@ -132,7 +135,11 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...named('host-names', hostNameQuestions(files)),
     ...once(touched.flatMap(({ platform }) => platform.questions)),
     ...busySlaveDecisions(files),
-    ...unprovenSettingDecisions(files),
+    ...unprovenSettingDecisions(files).map((decision) =>
+      Object.assign(decision, {
+        summary: t`A crash can hide acknowledged messages. ${unprovenSetting.key}=true may prevent that, but is unproved, so the plan does not set it.`,
+      }),
+    ),
     ...named('early-switch', earlySwitchDecisions(files)),
     ...named('deleted-claims', deletedClaimDecisions(files)),
     ...named('stores', storeQuestions(files)),
@@ -141,12 +148,13 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...named('not-rehearsed', unrehearsedCommands(script)),
     ...once(unread.flatMap(({ name, question }) => (name === undefined ? [] : { name, text: question }))),
   ];
-  const risks = issues.filter(needsAcceptance).map(({ id, title }) => ({ name: id, text: translated(title) }));
+  const risks = issues.filter(needsAcceptance).map(riskOfIssue);
   const remaining = finalIssuesOf(files);
   const existing = [...new Set([...remaining, ...auditedIssuesOf(files)])]
     .filter(({ id }) => risks.every(({ name }) => name !== id) && decisions.every(({ name }) => name !== id))
-    .map(({ id, title }) => ({ name: id, text: translated(title) }));
+    .map(riskOfIssue);
   const settlement = applyAcceptances([...decisions, ...risks], files.acceptances ?? [], existing);
+  const unanswered = [...new Set(unread.flatMap(({ name, question }) => (name === undefined ? question : [])))];
   return {
     mistakes: warningsOf(script).map(warningText),
     risks: riskTexts(
@@ -168,8 +176,9 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...decisions
         .filter(({ name }) => settlement.open.includes(name))
         .map(({ name, text, sameAs = name }) => `${text} (${upgradeFindingPrefix}${sameAs})`),
-      ...new Set(unread.flatMap(({ name, question }) => (name === undefined ? question : []))),
+      ...unanswered,
     ],
+    questions: [...releaseQuestions, ...unanswered],
     settlement,
     exposure: assessDataLossExposure(files, { remaining, added: issues }, settlement),
     addedIssues: addedIssueTexts(issues),

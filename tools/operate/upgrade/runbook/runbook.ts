@@ -6,6 +6,9 @@ import {
   type RehearsalOutcome,
 } from '../rehearsal/result/conclusion.ts';
 import { type MeasuredOutage, unannouncedOutageMessages } from '../rehearsal/result/measured-outages.ts';
+import type { MessageTally } from '../rehearsal/result/step-messages.ts';
+import type { FailureComparison } from '../guarantees/failure-costs.ts';
+import { type DecisionFacts, decisionFactsOf } from './decision.ts';
 import type { RollbackResult } from '../rehearsal/rollback.ts';
 import type { InitialMasters } from '../../../lab/upgrade/script/script.ts';
 import { type Outage, outagesOf, areAllGroupsDownAtOnce } from './outages.ts';
@@ -29,7 +32,7 @@ export interface Runbook extends Omit<UpgradeAssessment, 'settlement'> {
   readonly about: string;
   readonly conclusion: GoAheadConclusion;
   readonly procedure: ProcedureAnswer;
-  /** What the trial failovers have shown; empty after a dry run. */
+  /** What went wrong in the trials; empty after a dry run. */
   readonly trials: readonly string[];
   /** The release names shown to the operator. */
   readonly from: string;
@@ -50,7 +53,10 @@ export interface Runbook extends Omit<UpgradeAssessment, 'settlement'> {
   /** The table of hosts and their servers. Its first row has the headings. */
   readonly hosts?: readonly (readonly string[])[];
   readonly steps: readonly RunbookStep[];
+  readonly decision?: DecisionFacts;
 }
+
+export type DecidedRunbook = Runbook & Required<Pick<Runbook, 'decision'>>;
 
 export interface RunbookInput {
   readonly plan: UpgradePlan;
@@ -67,20 +73,27 @@ export interface RunbookInput {
     readonly summary?: readonly string[];
     readonly scope?: readonly string[];
     readonly outages?: readonly MeasuredOutage[];
+    readonly messages?: readonly MessageTally[];
+    readonly failures?: readonly FailureComparison[] | undefined;
+    /** The names of the risks that the rehearsal has demonstrated. */
+    readonly shown?: readonly string[];
     readonly wayBack?: RollbackResult | null;
     readonly unfinished?: readonly string[];
   } | null;
 }
 
-export function runbookOf({ plan, files, masters, assessment, rehearsed }: RunbookInput): Runbook {
+export function runbookOf({ plan, files, masters, assessment, rehearsed }: RunbookInput): DecidedRunbook {
   const outages = outagesOf(files, masters);
+  const decision = decisionFactsOf(files, assessment, rehearsed?.failures, rehearsed?.shown);
   return {
     ...assessment,
+    decision,
     title: translated(plan.title),
     about: translated(plan.about),
     conclusion: decideWhetherToGoAhead(
       {
         ...assessment,
+        openCount: decision.open.length + (assessment.questions?.length ?? 0),
         unfinished: rehearsed?.unfinished,
         isReleaseAssumed: isReleaseAssumed(files.from),
         surprises: unannouncedOutageMessages(rehearsed?.outages ?? []),

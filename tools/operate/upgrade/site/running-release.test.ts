@@ -25,6 +25,6 @@ test('such files get a plan to a named release, and other files are still taken 
 });
 
 test('the grave hazards of a named release are stated, even if the same release is assumed to run', async () => {
-  const { printed } = await dryRun([sample('production')], { to: '5.3.3', verbose: false });
+  const { printed } = await dryRun([sample('production')], { to: '5.3.3' });
   assert.match(printed, /^Your files show no release.* one topic has a message type/m);
 });

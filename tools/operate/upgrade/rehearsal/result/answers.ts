@@ -29,13 +29,7 @@ export function procedureLine(answer: ProcedureAnswer, isDryRun: boolean): strin
   return t`Does this procedure work? ${answers[answer]}`;
 }
 
-/**
- * Returns the lines that answer the question of what the upgraded cluster can lose.
- * @param trials sentences about what the trial failovers have shown
- */
-export function exposureLines(exposure: DataLossExposure, trials: readonly string[] = []): string[] {
-  return [
-    t`What can the resulting cluster lose?`,
-    ...[...exposureSentences(exposure), ...trials].map((text) => `- ${text}`),
-  ];
+/** Returns the lines that answer the question of what the upgraded cluster can lose. */
+export function exposureLines(exposure: DataLossExposure): string[] {
+  return [t`What can the resulting cluster lose?`, ...exposureSentences(exposure).map((text) => `- ${text}`)];
 }

@@ -40,9 +40,12 @@ test('a verdict begins with its conclusion, and follow gets the grave hazard of 
   const page = String((await dryRunOf(nightSite(), { to: '5.5.1' })).written.get('runbook.md'));
   const verdict = page.split(/^## /m)[1]!;
   assert.match(verdict, /^Verdict\n\*\*Not ready yet\. Before you go ahead:/);
-  assert.deepEqual(verdict.match(/(?<=^\*\*)[^.?]*/gm), [
+  assert.deepEqual(verdict.match(/(?<=^\*\*)[^.?*]*/gm), [
     'Not ready yet',
     'Does this procedure work',
+    'What a failure costs',
+    'Settings',
+    'To decide',
     'What can the resulting cluster lose',
   ]);
   const { written, printed } = await dryRunOf(nightSite(), { to: '5.3.3', language: 'zh-CN' });
@@ -51,12 +54,11 @@ test('a verdict begins with its conclusion, and follow gets the grave hazard of 
   assert.match(warnings[0]!, /5\.3\.3.*只要有一个 Topic 设置了消息类型/);
 });
 
-test('what the cluster can lose comes first, and an accepted loss stays in the headline', async () => {
+test('an accepted loss stays in the headline', async () => {
   await using folder = await temporaryFolder();
   const accept = `${folder.path}/accepted.yaml`;
   writeFileSync(accept, '- { finding: upgrade/lone-master-acknowledges, reason: we can resend }');
   const { printed } = await dryRunOf(nightSite(), { to: '5.5.1', accept, verbose: false });
-  assert.ok(printed.indexOf('What can the resulting cluster lose?') < printed.indexOf('[1/'));
   const { procedure, exposure } = JSON.parse(printed.slice(printed.indexOf('\n{'))) as Pick<
     Runbook,
     'procedure' | 'exposure'
@@ -68,7 +70,7 @@ test('what the cluster can lose comes first, and an accepted loss stays in the h
   );
   const { kind, text } = decideWhetherToGoAhead({ ...clean, exposure }, 'passed');
   assert.equal(kind, 'go ahead');
-  assert.match(text, /can lose acknowledged messages.*upgrade\/lone-master-acknowledges/);
+  assert.match(text, /lose acknowledged messages, which you accepted/);
 });
 
 test('the offered entries settle the decisions and risks, each only its own, and stay in the runbook', async () => {
@@ -86,10 +88,7 @@ test('the offered entries settle the decisions and risks, each only its own, and
 
   const entries = offered.map((entry) => entry.replace('""', 'ticket 7'));
   const all = await rehearsedWith(entries);
-  assert.match(
-    all.printed,
-    /you go ahead:\n- Rehearse all steps on Apache RocketMQ\.\nDoes this procedure work.*\nNothing was rehearsed/,
-  );
+  assert.match(all.printed, /Before you go ahead: Rehearse all steps on Apache RocketMQ\.\n/);
   assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/lone-master-acknowledges \(ticket 7\)/);
   const accepting = await rehearsedWith(
     ['idle-failover-mixes-epochs'].map((name) => `- { finding: upgrade/${name}, reason: ticket 8 }`),
@@ -99,10 +98,7 @@ test('the offered entries settle the decisions and risks, each only its own, and
 
   const most = await rehearsedWith([...entries.slice(1, -1), '- { finding: upgrade/typo, reason: none }']);
   assert.deepEqual(offerIn(most), [offered[0], offered.at(-1)]);
-  assert.match(
-    most.printed,
-    /upgrade\/typo matches nothing[^]*- Settle the "Open decisions" in the runbook \(\d\).*\n- Apply the workarounds/,
-  );
+  assert.match(most.printed, /upgrade\/typo matches nothing[^]*Settle the "Open decisions" \(2\)/);
 });
 
 test('an accepted loss in a trial excuses no failure, and the doctor leaves such entries to rehearse', () => {

@@ -1,7 +1,6 @@
 import { t } from '../../../../base/text/language.ts';
 import type { Verdict } from '../../../../base/verdict.ts';
 import type { UpgradeAssessment } from '../assessment.ts';
-import { upgradeFindingPrefix } from '../../../doctor/accepted.ts';
 
 /** The verdict of `rehearse`: whether to carry out a runbook in production. */
 export interface GoAheadConclusion extends Verdict {
@@ -16,7 +15,7 @@ export interface GoAheadConclusion extends Verdict {
 
 /**
  * The overall outcome of a rehearsal.
- * - `stalled`: the steps passed, but in a trial failover after them a new master accepted no writes.
+ * - `stalled`: the steps passed, but writes did not resume after a failure in a trial.
  * - `lossy`: the steps passed, but a trial failover lost messages as the settings allow, and that is not accepted.
  * - `weakened`: the steps passed, but a trial failover lost messages that the settings do not allow it to lose.
  * - `deviates`: a check failed because of a known issue that is not accepted.
@@ -32,6 +31,8 @@ type ConclusionInput = Pick<
     /** The measured outages that the runbook does not announce. */
     readonly surprises?: readonly string[];
     readonly unfinished?: readonly string[];
+    /** How many entries the `--accept` file lacks, and how many questions an option or a file must answer. */
+    readonly openCount?: number;
     /** True if neither the user nor their files name the release that runs now. */
     readonly isReleaseAssumed?: boolean;
   };
@@ -45,7 +46,9 @@ export function decideWhetherToGoAhead(facts: ConclusionInput, outcome: Rehearsa
   const changes = openPoints(facts, outcome);
   const rehearse = t`Rehearse all steps on Apache RocketMQ.`;
   // A dry run asks whether the steps are sound. It is also how users learn what they have to decide.
-  const isSound = !facts.isReleaseAssumed && openPoints({ ...facts, decisions: [] }, outcome).length === 0;
+  const isSound =
+    !facts.isReleaseAssumed &&
+    openPoints({ ...facts, decisions: [], openCount: facts.risks.length }, outcome).length === 0;
   if (outcome === 'not run' && isSound) {
     const text = t`The plan is sound, as far as a dry run can tell. Before you go ahead:`;
     return { outcome: 'passed', kind: 'after changes', hasWindow, text, changes: [...changes, rehearse] };
@@ -73,33 +76,25 @@ function harmText({ mistakes = [], dangers }: ConclusionInput): string | undefin
 }
 
 function openPoints(facts: ConclusionInput, outcome: RehearsalOutcome): string[] {
-  const { risks, fixFirst, decisions, surprises = [] } = facts;
+  const { risks, fixFirst, decisions, surprises = [], openCount = decisions.length + risks.length } = facts;
   return [
     ...surprises,
     harmText(facts) !== undefined && t`Resolve each warning about your files or the plan.`,
     fixFirst.length > 0 && t`Fix the errors that your files already have.`,
-    decisions.length > 0 && decisionsText(decisions),
-    risks.length > 0 && t`Apply the workarounds for the known issues that this upgrade adds, or accept those risks.`,
+    openCount > 0 && t`Settle the "Open decisions" (${openCount}).`,
     outcome === 'stalled' &&
-      t`Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.`,
+      t`Writes did not resume after a failure in a trial. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.`,
     outcome === 'unfinished' &&
       t`Rehearse again, to get a result for ${facts.unfinished?.join(t` and `) || t`every check`}.`,
   ].filter((change) => change !== false);
 }
 
-function decisionsText(decisions: readonly string[]): string {
-  const [question] = decisions.flatMap((text) => /^[^.。?？]+[?？]/.exec(text) ?? []);
-  const example = question === undefined ? '' : t` For example: ${question}`;
-  return t`Settle the "Open decisions" in the runbook (${decisions.length}).${example}`;
-}
-
 function goAheadText({ settlement, exposure }: ConclusionInput): string {
-  const losses = (exposure?.knownLosses ?? []).filter(({ isGrave, isAccepted }) => isGrave && isAccepted);
-  if (losses.length > 0)
-    return t`Go ahead: the procedure works. The resulting cluster can lose acknowledged messages, which you accepted: ${losses.map(({ id }) => upgradeFindingPrefix + id).join(', ')}.`;
+  if (exposure?.knownLosses?.some(({ isGrave, isAccepted }) => isGrave && isAccepted))
+    return t`Go ahead: the procedure works. The cluster can then lose acknowledged messages, which you accepted.`;
   if (settlement.acceptsTrialLoss)
     return t`Go ahead: the procedure works. A failover can lose acknowledged messages, which you accepted.`;
   return settlement.accepted.length > 0
-    ? t`Go ahead: the procedure works. The decisions and risks that you accepted still apply; the notes list them.`
+    ? t`Go ahead: the procedure works. The decisions and risks that you accepted still apply.`
     : t`Go ahead: the procedure works.`;
 }

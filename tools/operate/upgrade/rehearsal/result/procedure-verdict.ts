@@ -13,6 +13,8 @@ import type { RollbackResult } from '../rollback.ts';
 import { lostCount, type MessageCheck } from '../../../../lab/upgrade/load/message-check.ts';
 import type { Violation } from '../../../../lab/judge/history/ledger.ts';
 import type { Downtime } from '../../../../lab/upgrade/load/load.ts';
+import { comparedCostsOf } from '../../guarantees/failure-findings.ts';
+import { tallyOf } from './step-messages.ts';
 import { skippedGroupLines } from './measured-outages.ts';
 
 /** The verdict on the upgrade's steps and their rollback. The trial failovers cannot make it fail. */
@@ -23,6 +25,8 @@ export interface ProcedureVerdict {
   readonly summary: readonly string[];
   /** The lines of the detailed report: the losses and failures, together with all figures. */
   readonly details: readonly string[];
+  /** The lines that say how the procedure has failed. Empty if it has not. */
+  readonly problems: readonly string[];
 }
 
 export function procedureVerdictOf(result: RehearsalResult): ProcedureVerdict {
@@ -44,10 +48,10 @@ export function procedureVerdictOf(result: RehearsalResult): ProcedureVerdict {
       t`Pending messages from your stores were not delivered: ${missing.map(({ group }) => group).join(', ')}.`,
     broken.length > 0 && t`${translatedCount(broken.length, 'check', 'checks')} failed: see below.`,
   ].filter((text) => text !== false);
-  const trials = [...(result.failover?.disconnected ?? []), ...(result.failover?.groups ?? [])];
-  const nothingLost = trials.every(({ lost }) => lost === 0)
-    ? t`No acknowledged message was lost.`
-    : t`The steps lost no acknowledged message.`;
+  const hasTrialLoss =
+    (result.failover?.groups ?? []).some(({ lost }) => lost !== 0) ||
+    comparedCostsOf(result.failures).some(({ after }) => after.loss !== 'no');
+  const nothingLost = hasTrialLoss ? t`The steps lost no acknowledged message.` : t`No acknowledged message was lost.`;
   const unharmed = messageCheck === null ? [] : [nothingLost];
   const answer = [...endOf(run, script.length), ...(losses.length > 0 ? losses : unharmed), ...outageOf(run)].join(' ');
   const failures = [
@@ -89,19 +93,19 @@ export function procedureVerdictOf(result: RehearsalResult): ProcedureVerdict {
   ];
   const isComplete = run.outcome === 'completed' && run.downtimes.every(({ ended }) => ended);
   const hasFailed = !isComplete || run.harms.length + losses.length > 0 || (wayBack?.failure ?? null) !== null;
-  return { hasFailed, answer, summary, details };
+  const isBackUnharmed = wayBack?.failure === null && !afterRollback?.violations.some(isLoss);
+  const problems = hasFailed ? [answer, ...(isBackUnharmed ? [] : rollback), ...harms, ...failures] : [];
+  return { hasFailed, answer, summary, details, problems };
 }
 
-/** The failed checks, other than those of the trials with a disconnected master. */
 function brokenChecks(result: RehearsalResult): { readonly check: string; readonly text: string }[] {
-  const { messageCheck, wayBack, evidence } = result;
+  const { messageCheck, wayBack } = result;
   const afterRollback = wayBack?.messageCheck?.violations ?? [];
   const ofChecks = [
     ...(messageCheck?.violations ?? []),
     ...afterRollback.map(({ check, text }) => ({ check: t`${check}, after the rollback`, text })),
   ];
-  const ofTrials = (evidence?.ofTrials ?? []).map((text) => ({ text }));
-  return [...ofChecks, ...unreported(result, [...ofChecks, ...ofTrials])];
+  return [...ofChecks, ...unreported(result, ofChecks)];
 }
 
 /**
@@ -196,8 +200,7 @@ function wayBackText({ ms, failure, messageCheck }: RollbackResult): string {
   return t`Rollback: the original releases and settings were restored in ${secondsText(ms)}, and ${kept}.`;
 }
 
-const checkedText = ({ figures, production }: MessageCheck) =>
-  translatedCount(figures.acknowledged + (production?.acknowledged ?? 0), 'acknowledged message');
+const checkedText = (check: MessageCheck) => translatedCount(tallyOf(check).acknowledged, 'acknowledged message');
 
 function figuresOf({ figures, repeated, delayed, retries = 0, production }: MessageCheck, onPurpose: number): string[] {
   const { sent, acknowledged, refused, unknown, unknownStored, readable, delivered } = figures;

@@ -22,7 +22,7 @@ test("a rehearsal on Switchlab's own server lists Apache RocketMQ as not rehears
   assert.equal(rehearsed, "Rehearsed on this machine, with Switchlab's own server: all 3 steps; the rollback.");
   assert.match(
     missing,
-    /^Not rehearsed: Apache RocketMQ 4\.9\.7 and 5\.3\.3; a killed master; an election; a disconnected master; your own messages/,
+    /^Not rehearsed: Apache RocketMQ 4\.9\.7 and 5\.3\.3; a trial failover; the cost of failures; your own messages/,
   );
 });
 
@@ -30,8 +30,5 @@ test('a rehearsal that stops early names the steps that it did not reach', () =>
   const result = { script, run: run('held', 'refused'), failover: null, wayBack: null };
   const [rehearsed, missing] = rehearsalScopeOf(between('4.9.7', '5.5.1'), result);
   assert.match(rehearsed, /with Apache RocketMQ 4\.9\.7 and Apache RocketMQ 5\.5\.1: 1 of the 3 steps\.$/);
-  assert.match(
-    missing,
-    /^Not rehearsed: the steps from 2 on; a killed master; an election; a disconnected master; the rollback; /,
-  );
+  assert.match(missing, /^Not rehearsed: the steps from 2 on; a trial failover; the cost of failures; the rollback; /);
 });

@@ -8,8 +8,8 @@ import type { RehearsalResult } from '../rehearsal.ts';
 import { rehearsalOutcomeOf, rehearsalVerdictOf } from './verdict.ts';
 import type { MessageCheck } from '../../../../lab/upgrade/load/message-check.ts';
 import { verbs } from '../../../../lab/upgrade/verbs/verbs.ts';
-import { type DisconnectionTrialResult, lossPeriodsOf } from '../../guarantees/disconnection-trial.ts';
-import { disconnectionText } from '../../guarantees/failover-text.ts';
+import { unmeasuredCost } from '../../../../suite/failures/costs.ts';
+import { comparisonWith, knownLoss, noWrites } from '../../testing/failure-costs.fixture.ts';
 import { exitCodeAfter } from '../../testing/conclusion.fixture.ts';
 import { measuredOutages } from './measured-outages.ts';
 import type { PlanVerb } from '../../../../lab/upgrade/action.ts';
@@ -223,34 +223,6 @@ test('a loss in the trial failover fails the rehearsal, even if the settings all
   expect(trial({ sent: 0, acknowledged: 0, lost: 0 }), 2, 'No', /inconclusive/);
 });
 
-test('the first line says what a disconnected master lost, and claims no safety if that is unknown', () => {
-  const trial = (overrides: object) => ({
-    failover: {
-      groups: [],
-      skipped: [],
-      disconnected: [
-        { groups: ['g'], wasSynchronous: true, acknowledged: 9, lost: 0, stoppedMs: 12_000, ...overrides },
-      ],
-    },
-  });
-  expect(trial({}), 0, 'No acknowledged message was lost.', /^.*disconnected master lost no acknowledged message/);
-  expect(trial({}), 0, 'No', /without an operator, and writes resumed after 12\.0 s/);
-  expect(trial({ stoppedMs: null }), 2, 'No', /writes did not resume without the old master/);
-  expect(
-    trial({ lost: 4 }),
-    1,
-    'The steps lost no',
-    /^.*replication was synchronous before.*disconnected master lost messages/,
-  );
-  expect(
-    trial({ lost: 4, wasSynchronous: false }),
-    1,
-    'The steps lost no',
-    /^.*lost messages.*These settings allow that/,
-  );
-  expect(trial({ lost: null, reason: 'No election.' }), 2, 'The steps lost no', /^.*It is unknown .*: No election\./);
-});
-
 test('messages that are skipped or unreadable after the rollback fail the rehearsal', () => {
   const after = (overrides: Partial<MessageCheck>) => ({
     wayBack: { ms: 1, failure: null, messageCheck: { ...messageCheck, ...overrides } },
@@ -262,15 +234,12 @@ test('messages that are skipped or unreadable after the rollback fail the rehear
 
 test('a rehearsal passes only if every trial has a result, and writes resumed after every election', () => {
   const frozen = { group: 'g', wasSynchronous: false, sent: 9, acknowledged: 0, lost: 0 };
-  const cutOff = { groups: ['g'], wasSynchronous: false, acknowledged: 9, lost: 0, stoppedMs: 12_000 };
   const elected = { group: 'g', stoppedMs: 0 };
-  const trial = { groups: [frozen], skipped: [], elections: [elected], disconnected: [cutOff] };
+  const trial = { groups: [frozen], skipped: [], elections: [elected] };
   const outcomeOf = (overrides: Partial<FailoverTrialResults>) =>
     rehearsalOutcomeOf({ ...whole, failover: { ...trial, ...overrides } });
   assert.equal(outcomeOf({}), 'passed');
   assert.equal(outcomeOf({ elections: [elected, { group: 'h', stoppedMs: null }] }), 'stalled');
-  assert.equal(outcomeOf({ disconnected: [{ ...cutOff, stoppedMs: null }] }), 'stalled');
-  assert.equal(outcomeOf({ disconnected: [{ ...cutOff, lost: 4, stoppedMs: null }] }), 'lossy');
   assert.equal(outcomeOf({ groups: [{ ...frozen, acknowledged: 9, lost: null }] }), 'unfinished');
   assert.equal(outcomeOf({ groups: [{ ...frozen, sent: 0 }] }), 'unfinished');
 });
@@ -304,69 +273,58 @@ test('writes that do not resume fail the rehearsal, unless the user stopped it',
   assert.equal(rehearsalOutcomeOf({ ...whole, run: { ...run, outcome: 'stopped' } }), 'unfinished');
 });
 
-test('a violation in a trial fails the rehearsal, even if nothing was lost', () => {
-  const violations = [{ check: 'replica-log', text: 'The logs differ.' }] as const;
-  const disconnected = [{ groups: ['g'], wasSynchronous: false, acknowledged: 9, lost: 0, stoppedMs: 1, violations }];
-  expect({ failover: { ...whole.failover, disconnected } }, 1, 'No', /disconnected: The logs differ/);
-});
+function outcomeWith(accepted: readonly string[], ...measured: Parameters<typeof comparisonWith>) {
+  return rehearsalOutcomeOf({ ...whole, failures: [comparisonWith(...measured)] }, accepted);
+}
 
-const knownLoss = {
-  groups: ['g'],
-  wasSynchronous: true,
-  acknowledged: 9,
-  lost: 4,
-  stoppedMs: 1,
-  losses: [{ producer: 'stale route', lost: 4, ms: 25_000 }],
-  knownIssues: ['lone'],
-  violations: [{ check: 'no-acknowledged-loss', text: '4 are missing' }],
-} as const;
-
-test('a loss in a trial leaves the procedure working, and passes only as the accepted issue that explains it', () => {
-  const judged = (
-    trial: Partial<DisconnectionTrialResult>,
-    accepted: readonly string[],
-    more: Partial<RehearsalResult> = {},
-  ) => {
-    const disconnected = [{ ...knownLoss, ...trial } as DisconnectionTrialResult];
-    const evidence = {
-      checked: [],
-      unproved: [],
-      violations: knownLoss.violations.map((violation) => Object.assign({ rows: [] }, violation)),
-      ofTrials: knownLoss.violations.map(({ text }) => text),
-    };
-    const result = { ...whole, failover: { ...whole.failover, disconnected }, evidence, ...more };
-    const outcome = rehearsalOutcomeOf(result, accepted);
-    return [outcome, exitCodeAfter(outcome)];
-  };
-  assert.deepEqual(judged({}, ['lone']), ['passed', 0]);
-  assert.deepEqual(judged({}, []), ['weakened', 1]);
-  assert.deepEqual(judged({}, ['another', 'trial-loss']), ['weakened', 1]);
-  assert.deepEqual(judged({ knownIssues: [] }, ['lone']), ['weakened', 1]);
-  assert.deepEqual(judged({ knownIssues: ['lone', 'another'] }, ['lone']), ['weakened', 1]);
+test('a loss after a failure leaves the procedure working, and passes only as the accepted issue that explains it', () => {
+  assert.equal(outcomeWith(['lone'], knownLoss), 'passed');
+  assert.equal(outcomeWith([], knownLoss), 'weakened');
+  assert.equal(outcomeWith([], knownLoss, { before: knownLoss }), 'weakened');
+  assert.equal(outcomeWith(['another', 'trial-loss'], knownLoss), 'weakened');
+  assert.equal(outcomeWith(['lone'], { ...knownLoss, knownIssues: ['lone', 'another'] }), 'weakened');
+  for (const wasSynchronous of [true, false])
+    assert.equal(
+      outcomeWith(['lone', 'trial-loss'], { ...knownLoss, knownIssues: [] }, { wasSynchronous }),
+      'weakened',
+    );
+  const failures = [comparisonWith(knownLoss)];
+  expect({ failures }, 1, 'The steps lost no', /^.*replication was synchronous before/);
   const lostInSteps = { ...messageCheck, lost: [{ key: 'k' }] } as unknown as MessageCheck;
-  assert.deepEqual(judged({}, ['lone'], { messageCheck: lostInSteps }), ['failed', 1]);
-  const diverged = { check: 'replica-log', text: 'The logs differ.', rows: [] } as const;
-  const foundIn = (ofTrials: string[]) => ({
-    evidence: { checked: [], unproved: [], violations: [diverged], ofTrials },
-  });
-  assert.deepEqual(judged({}, ['lone'], foundIn([diverged.text])), ['weakened', 1]);
-  assert.deepEqual(judged({}, ['lone'], foundIn([])), ['failed', 1]);
+  assert.equal(rehearsalOutcomeOf({ ...whole, failures, messageCheck: lostInSteps }, ['lone']), 'failed');
 });
 
-test("a trial's loss is a period for each kind of producer", () => {
-  const sends = [
-    { producer: 'pinned', sentMs: 1_000, answeredMs: 1_005 },
-    { producer: 'pinned', sentMs: 25_990, answeredMs: 26_000 },
-    { producer: 'main', sentMs: 2_000, answeredMs: 2_100 },
-  ];
-  assert.deepEqual(lossPeriodsOf(sends), [
-    { producer: 'stale route', lost: 2, ms: 25_000 },
-    { producer: 'current route', lost: 1, ms: 100 },
-  ]);
-  assert.match(
-    disconnectionText(knownLoss),
-    /old route lost what it sent for 25\.0 s .* followed the routes lost nothing.*upgrade\/lone\./,
-  );
+test('a loss that the new settings allow can be accepted only if the old ones allowed it too', () => {
+  const allowed = { loss: 'yes', lost: 4, allowed: 4 } as const;
+  assert.equal(outcomeWith(['trial-loss'], allowed), 'weakened');
+  assert.equal(outcomeWith([], allowed, { wasSynchronous: false }), 'lossy');
+  assert.equal(outcomeWith(['trial-loss'], allowed, { wasSynchronous: false }), 'passed');
+});
+
+test('a check that fails after a failure, without a loss, blocks only an upgrade that makes it fail', () => {
+  const diverged = { unexplained: ['replica-log'], reason: 'The logs differ.' };
+  expect({ failures: [comparisonWith(diverged)] }, 1, 'No', /cut off in g: .*cannot be accepted\. The logs differ/);
+  assert.equal(outcomeWith([], diverged, { before: diverged }), 'passed');
+  const known = { auditIssues: ['probe'] };
+  assert.equal(outcomeWith([], known), 'deviates');
+  assert.equal(outcomeWith(['probe'], known), 'passed');
+  assert.equal(outcomeWith([], known, { before: known }), 'passed');
+  assert.equal(outcomeWith([], {}, { before: { ...knownLoss, ...diverged } }), 'passed');
+});
+
+test('writes must resume where a master can be replaced, and where they resumed before', () => {
+  assert.equal(outcomeWith([], noWrites), 'stalled');
+  assert.equal(outcomeWith([], noWrites, { mode: 'fixed' }), 'passed');
+  assert.equal(outcomeWith([], noWrites, { failure: 'slave killed' }), 'passed');
+  assert.equal(outcomeWith([], noWrites, { failure: 'slave killed', before: {} }), 'stalled');
+  assert.equal(outcomeWith(['replication'], noWrites, { failure: 'slave killed', before: {} }), 'passed');
+});
+
+test('a failure without a result after the upgrade is no pass', () => {
+  const unknown = unmeasuredCost('No election.');
+  expect({ failures: [comparisonWith(unknown)] }, 2, 'The steps lost no', /has no result\. No election\./);
+  assert.equal(outcomeWith([], { reason: 'The audit timed out.' }), 'unfinished');
+  assert.equal(outcomeWith([], {}, { before: unknown }), 'passed');
 });
 
 test('a group that producers only skipped is reported, but not as an outage', () => {

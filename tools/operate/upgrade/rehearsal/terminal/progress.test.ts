@@ -10,7 +10,7 @@ test('a silent rehearsal repeats its activity with the time left, except while i
   const phases = [
     ['start', 60],
     ['step 1', 120],
-    ['disconnect', 40],
+    ['failures', 40],
   ] as const;
   using progress = new RehearsalProgress(phases, (line) => lines.push(line));
   const wait = () => mock.timers.tick(30_000);
@@ -18,11 +18,12 @@ test('a silent rehearsal repeats its activity with the time left, except while i
   wait();
   progress.pause();
   wait();
-  progress.begin('disconnecting', 'disconnect');
+  progress.begin('disconnecting', 'failures', false);
   wait();
-  progress.begin('reconnecting', 'disconnect');
+  progress.begin('reconnecting', 'failures', false);
   wait();
   assert.deepEqual(lines, [
+    '… step 1 of 1',
     '… step 1 of 1 (30 s so far; about 2 min left)',
     '… disconnecting (30 s so far; less than a minute left)',
     '… reconnecting (30 s so far; taking longer than estimated)',
@@ -41,8 +42,8 @@ test('the estimate includes only the trials and the rollback that will run', () 
     estimatePhaseDurations([{ ...stop, noReturn } as unknown as ScriptStep], extent, recorded)
       .flatMap(([phase, seconds]) => (seconds > 0 ? phase : []))
       .join(', ');
-  const all = { failover: true, wayBack: true, hasControllers: true };
-  assert.equal(timed(all), 'start, step 1, check, kill, elect, undo 1, last check, disconnect');
-  assert.equal(timed({ ...all, hasControllers: false }, 'The log is gone.'), 'start, step 1, check, kill');
+  const all = { failover: true, wayBack: true, hasControllers: true, failureRounds: 1 };
+  assert.equal(timed(all), 'start, step 1, check, kill, elect, undo 1, last check, failures');
+  assert.equal(timed({ ...all, hasControllers: false }, 'The log is gone.'), 'start, step 1, check, kill, failures');
   assert.equal(timed({ hasControllers: true }), 'start, step 1, check');
 });

@@ -6,7 +6,7 @@ import type { Effects } from '../../../../lab/upgrade/effects.ts';
 import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
 
 export type RehearsalPhase =
-  'start' | `step ${number}` | 'check' | 'kill' | 'elect' | `undo ${number}` | 'last check' | 'disconnect';
+  'start' | `step ${number}` | 'check' | 'kill' | 'elect' | `undo ${number}` | 'last check' | 'failures';
 
 export type PhaseDurations = readonly (readonly [phase: RehearsalPhase, seconds: number])[];
 
@@ -19,6 +19,8 @@ interface Extent {
    * for them.
    */
   readonly registrationSeconds?: number;
+  /** How many rows of the table of failures run one after another. */
+  readonly failureRounds?: number;
 }
 
 /** The phases of a successful rehearsal in order, with their estimated durations. */
@@ -44,7 +46,7 @@ export function estimatePhaseDurations(
     ['elect', extent.failover && extent.hasControllers && goesBack ? recorded.killTrial : 0],
     ...undone.map((step) => [`undo ${step.number}`, secondsOf(step, step.rollback?.action)] as const),
     ['last check', goesBack ? recorded.checkMessages : 0],
-    ['disconnect', extent.failover && extent.hasControllers ? recorded.disconnectionTrial : 0],
+    ['failures', extent.failover ? (extent.failureRounds ?? 0) * recorded.clusterRow : 0],
   ];
 }
 
@@ -56,6 +58,7 @@ export class RehearsalProgress implements Disposable {
   /** The current phase, followed by the later ones. */
   #phases: PhaseDurations;
   #phaseMs: number | null = null;
+  #activity = '';
   #timer: NodeJS.Timeout | undefined;
 
   constructor(phases: PhaseDurations, say: (text: string) => void) {
@@ -66,8 +69,9 @@ export class RehearsalProgress implements Disposable {
   /**
    * Begins an activity, whose description is then printed periodically.
    * @param phase the phase that begins or continues with this activity. Default: the current one
+   * @param isAnnounced whether the description is printed at once too
    */
-  begin(activity: string, phase?: RehearsalPhase): void {
+  begin(activity: string, phase?: RehearsalPhase, isAnnounced = true): void {
     const sinceMs = Date.now();
     const index = this.#phases.findIndex(([name]) => name === phase);
     if (index > 0) {
@@ -76,6 +80,8 @@ export class RehearsalProgress implements Disposable {
     }
     if (index >= 0) this.#phaseMs ??= sinceMs;
     this.pause();
+    if (isAnnounced && activity !== this.#activity) this.#say(`… ${activity}`);
+    this.#activity = activity;
     this.#timer = setInterval(() => {
       const seconds = Math.round((Date.now() - sinceMs) / 1000);
       this.#say(`… ${activity} (${seconds} s so far; ${timeLeftText(this.secondsLeft())})`);

@@ -1,121 +1,120 @@
-// What a rehearsal prints without --verbose: its obstacles, one line for each step, and the result.
+// The last screen of a rehearsal, from which the operator decides. Everything else is in the runbook, and in --verbose.
 
 import path from 'node:path';
+import stringWidth from 'string-width';
+import { t } from '../../../../base/text/language.ts';
 import { shellQuoted, switchlabCommand } from '../../../../base/text/own-command.ts';
-import type { CommandResult, NextStep } from '../../../../base/text/result.ts';
+import type { NextStep } from '../../../../base/text/result.ts';
 import { tableLines } from '../../../../base/text/table.ts';
-import { t, translatedCount } from '../../../../base/text/language.ts';
-import { warningsOf } from '../../../../lab/upgrade/rules/order-rule.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
-import { suggestAcceptEntries } from '../../guarantees/acceptance.ts';
+import { wrapLines } from '../../../../base/text/wrap.ts';
+import { upgradeFindingPrefix } from '../../../doctor/accepted.ts';
+import { joinSentences } from '../../../doctor/releases/advice-text.ts';
+import type { AcceptableRisk } from '../../guarantees/acceptance.ts';
+import { standingLossSentences } from '../../guarantees/exposure.ts';
+import { failureLogsFolder } from '../../guarantees/failure-costs.ts';
+import type { DecisionFacts } from '../../runbook/decision.ts';
 import { displayText } from '../../runbook/pages/display-text.ts';
-import { outageSummary, pauseSummary } from '../../runbook/outages.ts';
-import type { Runbook } from '../../runbook/runbook.ts';
+import type { DecidedRunbook } from '../../runbook/runbook.ts';
+import type { SettingsDiff } from '../../runbook/setting-changes.ts';
 import { rollbackRiskSummary } from '../../runbook/warnings/rollback-warnings.ts';
-import type { UpgradeAssessment } from '../assessment.ts';
 import { rehearsalCommand } from '../command-line.ts';
-import { dryRunScope, type summarizeRehearsedParts } from '../result/scope.ts';
-import { effectsOf, actionText } from '../../../../lab/upgrade/verbs/verbs.ts';
-import { procedureLine, exposureLines } from '../result/answers.ts';
 
-/**
- * Returns the lines that list everything that prevents a "go ahead", whatever the rehearsal shows, followed by the
- * `--accept` entries that would accept it.
- */
-export function obstacleLines(assessment: UpgradeAssessment): string[] {
-  const { dangers, fixFirst, decisions, risks, settlement } = assessment;
-  const texts = [...dangers, ...risks, ...fixFirst.map((note) => t`Fix first: ${note}`), ...decisions];
-  if (texts.length === 0) return [];
-  return [
-    t`Known before any server starts, and in the way of "go ahead":`,
-    ...texts.map((text) => `- ${displayText(text)}`),
-    ...suggestAcceptEntries(settlement),
-    '',
-  ];
-}
-
-export function mistakeLines(script: readonly ScriptStep[]): string[] {
-  return warningsOf(script).flatMap(({ place, harm, remedy }) =>
-    [`${place()}  ${harm}`, `    ${remedy}`].map(displayText),
-  );
-}
-
-/** Formats a step as one line, such as `[3/12] stop (broker-a-1)`. */
-export function stepLine(
-  { number, action, members, isInserted }: Pick<ScriptStep, 'isInserted' | 'number' | 'action' | 'members'>,
-  total: number,
-  isRollback = false,
-): string {
-  const names =
-    members.length > 3 ? translatedCount(members.length, 'server') : members.map(({ name }) => name).join(', ');
-  const { release, command, waits } = effectsOf(action);
-  const what = release === undefined ? actionText(action) : release === 'to' ? action.verb : 'downgrade';
-  const mark = command === 'shell' ? `: ${t`not rehearsed`}` : isInserted ? `: ${t`added by rehearse`}` : '';
-  return displayText(
-    `[${isRollback ? 'undo ' : ''}${number}/${total}] ${what}${waits === 'for time' ? '' : ` (${names})`}${mark}`,
-  );
-}
-
-interface RehearsalResultInput {
-  readonly runbook: Runbook;
-  readonly script: readonly ScriptStep[];
-  readonly evidence: readonly string[];
-  readonly offer: readonly string[];
-  /** Which parts were and were not rehearsed; null after a dry run. */
-  readonly parts: ReturnType<typeof summarizeRehearsedParts> | null;
+export interface ScreenInput {
+  readonly runbook: DecidedRunbook;
+  /** Sentences about the plan, and about the run that has judged it. */
+  readonly context: readonly string[];
+  /** What the steps, the rollback and the trials have shown against the upgrade. */
+  readonly problems: readonly string[];
+  /** Null after a dry run. */
+  readonly notTested: readonly string[] | null;
   /** The folder of the results, as the user would type it. */
   readonly folder: string;
+  /** The value of `--name` that leads to that folder. */
+  readonly name: string;
   readonly argv: readonly string[];
 }
 
-export function rehearsalCommandResult(closing: RehearsalResultInput): CommandResult {
-  const { runbook, script, evidence, offer, parts, folder } = closing;
-  const { overview, conclusion, outages } = runbook;
-  const findings = [parts === null ? dryRunScope() : t`Rehearsed on a local copy, with ${parts.servers}.`, ...evidence];
-  const downtime = [...(outages.length === 0 ? [] : [outageSummary(outages)]), ...pauseSummary(runbook)];
-  const window =
-    downtime.length === 0 ? [] : [t`Downtime in production, where you type each step: ${downtime.join(' ')}`];
-  return {
-    details: [offer.join('\n'), tableLines(overview, { indent: '  ' }).join('\n')],
-    verdict: conclusion.text,
-    evidence: [
-      ...conclusion.changes.map((change) => `- ${change}`),
-      procedureLine(runbook.procedure, parts === null),
-      ...mistakeLines(script),
-      ...runbook.dangers.map(displayText),
-      ...findings,
-      ...window,
-      ...rollbackRiskSummary(runbook.backWarnings),
-      ...exposureLines(runbook.exposure, runbook.trials),
+const width = 120;
+const labelWidth = 12;
+/** The runbook has the rest of a longer decision. */
+const entryLinesMax = 2;
+
+export function lastScreen(input: ScreenInput): string {
+  const { runbook, context, problems, notTested, folder } = input;
+  const { conclusion, mistakes, dangers, fixFirst, overview, decision, questions = [] } = runbook;
+  const obstacles = [...mistakes, ...dangers, ...fixFirst.map((note) => t`Fix first: ${note}`), ...problems];
+  const entries = [...decision.open, ...decision.accepted].map(({ name }) => name);
+  const [next, ...toCopy] = nextStep(input);
+  const blocks = [
+    [
+      ...wrapped(t`Result: ${[conclusion.text, ...conclusion.changes].reduce(joinSentences)}`),
+      ...[...obstacles, ...questions].flatMap((text) => wrapped(text, '- ')),
+      ...wrapped(context.reduce(joinSentences)),
     ],
-    notTested: parts?.missing,
-    next: nextStep(closing),
-    files: {
-      [t`Runbook`]: path.join(folder, 'runbook.html'),
-      ...(conclusion.hasWindow && { [t`Maintenance window`]: path.join(folder, 'window.html') }),
-      ...(parts !== null && conclusion.kind !== 'go ahead' && { [t`Server logs`]: path.join(folder, 'server-logs') }),
-    },
-  };
+    tableLines(overview),
+    failureLines(decision),
+    [
+      ...settingsLines(decision.settings),
+      ...section(t`Can lose`, standingLossSentences(runbook.exposure, decision.groups, entries)),
+      ...section(t`Accepted`, decision.accepted.map(acceptedText), entryLinesMax),
+      ...openLines(decision.open),
+      ...section(t`Not tested`, notTested === null ? [] : [notTested.join(t`; `)]),
+      ...section(t`Runbook`, [
+        [path.join(folder, 'runbook.html'), ...rollbackRiskSummary(runbook.backWarnings)].join('  '),
+      ]),
+      ...section(t`Next`, [next]),
+      ...toCopy.map((line) => `  ${line}`),
+    ],
+  ];
+  return blocks.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n');
 }
 
-function nextStep({
-  runbook: { conclusion, procedure, ownServer, dangers, mistakes },
-  parts,
-  folder,
-  argv,
-  offer,
-}: RehearsalResultInput): NextStep {
-  const isHarmful = dangers.length + mistakes.length > 0;
-  if (isHarmful && conclusion.kind === 'do not') return [t`Correct the cause, which is above, and rehearse again.`];
-  if (conclusion.kind === 'do not' && (procedure !== 'fails' || offer.length > 0))
+function failureLines({ failures: { rows, notes } }: DecisionFacts): string[] {
+  const table = tableLines(rows.map((cells) => cells.map(displayText)));
+  return [...table, ...(notes.length === 0 ? [] : wrapped(notes.reduce(joinSentences)))];
+}
+
+/** A change is never split between two lines. */
+function settingsLines(diffs: readonly SettingsDiff[]): string[] {
+  const lines = diffs.flatMap(({ servers, changes }) => {
+    const packed = [displayText(`${servers}:`)];
+    for (const change of changes.map(displayText)) {
+      const longer = `${packed.at(-1)}  ${change}`;
+      if (stringWidth(longer) <= width - labelWidth) packed[packed.length - 1] = longer;
+      else packed.push(`  ${change}`);
+    }
+    return packed;
+  });
+  return labelled(t`Settings`, lines.length === 0 ? [t`none changes`] : lines);
+}
+
+const acceptedText = ({ name, text, summary = text }: AcceptableRisk) => `${upgradeFindingPrefix}${name}: ${summary}`;
+
+/** The entries are YAML, with their explanations as comments. An empty reason is refused, so the user has to write one. */
+function openLines(open: readonly AcceptableRisk[]): string[] {
+  const entries = open.flatMap(({ name, text, summary = text }) => [
+    `- { finding: ${upgradeFindingPrefix}${name}, reason: "" }`,
+    ...fitted(summary, width - 4, entryLinesMax).map((line) => `  # ${line}`),
+  ]);
+  const how = t`The runbook has the alternatives. To accept, copy an entry into a file, and write the reason:`;
+  return open.length === 0 ? [] : [...section(t`To decide`, [how]), ...entries];
+}
+
+function nextStep({ runbook, problems, notTested, folder, name, argv }: ScreenInput): NextStep {
+  const { conclusion, procedure, ownServer, dangers, mistakes, decision } = runbook;
+  const isRefused = conclusion.kind === 'do not';
+  if (isRefused && dangers.length + mistakes.length > 0)
+    return [t`Correct the cause, which is above, and rehearse again.`];
+  if (isRefused && procedure === 'fails' && problems.length > 0)
+    return [t`Find the cause in ${path.join(folder, 'server-logs')}, correct it, and rehearse again.`];
+  if (notTested !== null && decision.open.length > 0 && (isRefused || ownServer === null))
     return [
-      offer.length > 0
-        ? t`Choose another release or other settings, or accept a known issue with its entry above, and rehearse again.`
-        : t`Choose another release or other settings, and rehearse again.`,
+      t`Repeat the command with --accept FILE --name ${name}, which takes seconds. Or choose another release or other settings.`,
     ];
-  if (conclusion.kind === 'do not') return [t`Correct the cause, which the runbook begins with, and rehearse again.`];
+  if (isRefused)
+    return [t`Choose another release or other settings. ${path.join(folder, failureLogsFolder)} has the reports.`];
   if (ownServer !== null) return [ownServer.said, ownServer.command];
-  if (parts === null)
+  if (notTested === null)
     return [t`Read the runbook, and rehearse it:`, rehearsalCommand(argv.filter((word) => word !== '--dry-run'))];
   if (conclusion.kind === 'after changes')
     return [t`Make these changes, which the runbook explains, and rehearse again.`];
@@ -123,4 +122,27 @@ function nextStep({
     t`Read the runbook. To be guided through it in production:`,
     switchlabCommand('follow', `${shellQuoted(folder)} --live NAMESERVER:9876`),
   ];
+}
+
+function section(label: string, texts: readonly string[], linesMax = Infinity): string[] {
+  return labelled(
+    label,
+    texts.flatMap((text) => fitted(text, width - labelWidth, linesMax)),
+  );
+}
+
+function labelled(label: string, lines: readonly string[]): string[] {
+  const padded = label + ' '.repeat(labelWidth - stringWidth(label));
+  return lines.map((line, i) => (i === 0 ? padded : ' '.repeat(labelWidth)) + line);
+}
+
+function wrapped(text: string, first = ''): string[] {
+  return wrapLines(displayText(text), width - 2).map((line, i) => (i === 0 ? first : '  ') + line);
+}
+
+function fitted(text: string, columns: number, linesMax: number): string[] {
+  const lines = wrapLines(displayText(text), columns);
+  if (lines.length <= linesMax) return lines;
+  const [last] = wrapLines(lines[linesMax - 1]!, columns - 2);
+  return [...lines.slice(0, linesMax - 1), `${last} …`];
 }

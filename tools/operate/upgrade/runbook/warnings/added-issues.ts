@@ -6,13 +6,14 @@ import {
   type KnownIssue,
   knownIssues,
   releaseMayHaveIssue,
+  releaseRangeText,
   workaroundText,
 } from '../../../../model/known-issues/known-issue.ts';
 import { hazardChangesOf } from '../../../doctor/releases/hazard-changes.ts';
 import { harmsWithoutCoincidence } from '../../../doctor/releases/severity.ts';
 import { applicableIssuesOf } from '../../../doctor/releases/known-issues.ts';
+import type { AcceptableRisk } from '../../guarantees/acceptance.ts';
 import { deploymentsForIssueComparison, type UserFiles } from '../planned-deployments.ts';
-import { symptomsIn } from '../../../../model/known-issues/symptom.ts';
 
 /** The confirmed known issues that can affect the cluster after the upgrade but not before it, the gravest first. */
 export function addedIssuesOf(files: UserFiles): readonly KnownIssue[] {
@@ -46,6 +47,11 @@ export function addedIssueTexts(issues: readonly KnownIssue[]): string[] {
     .map(withWorkaround);
 }
 
+export function riskOfIssue({ id, title, affected }: KnownIssue): AcceptableRisk {
+  const text = translated(title);
+  return { name: id, text, summary: t`${text} Affected: ${releaseRangeText(affected)}.` };
+}
+
 const withWorkaround = (issue: KnownIssue) =>
   `${titleWithEvidence(issue)} ${workaroundText(issue) ?? t`There is no workaround.`}`;
 
@@ -69,12 +75,10 @@ export function finalIssuesOf(files: UserFiles): KnownIssue[] {
 }
 
 /**
- * Returns the known issues that can explain a failed check of the rehearsal's audit. Those of the old release are
+ * Returns the known issues that can explain a failed check of the rehearsal or its trials. Those of the old release are
  * included, because the audit also runs after the rollback.
  */
 export function auditedIssuesOf({ from, to }: UserFiles): KnownIssue[] {
   const releases = [from, to].flatMap((target) => inheritedRelease(target) ?? []);
-  return knownIssues().filter(
-    (issue) => symptomsIn(issue, 'audit').length > 0 && releases.some((release) => releaseMayHaveIssue(release, issue)),
-  );
+  return knownIssues().filter((issue) => releases.some((release) => releaseMayHaveIssue(release, issue)));
 }

@@ -45,5 +45,5 @@ test('a dry run prints the step from which the runbook warns of a rollback', asy
   const { printed, written } = await dryRunOf(nightSite(), { to: '5.5.1', verbose: false });
   const { steps } = JSON.parse(String(written.get('steps.json'))) as { steps: { backWarnings?: string[] }[] };
   const first = steps.findIndex(({ backWarnings }) => backWarnings !== undefined) + 1;
-  assert.match(printed, new RegExp(`^A rollback can lose data once step ${first} has started`, 'm'));
+  assert.match(printed, new RegExp(`^Runbook[^]*A rollback can lose data once step ${first} has started`, 'm'));
 });

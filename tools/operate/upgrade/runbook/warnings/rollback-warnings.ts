@@ -29,7 +29,7 @@ export function rollbackRiskSummary(warnings: readonly RollbackWarning[]): strin
   const firstSteps = warnings.flatMap(({ steps }) => steps[0] ?? []);
   if (firstSteps.length === 0) return [];
   const first = firstSteps.reduce((earliest, step) => Math.min(earliest, step));
-  return [t`A rollback can lose data once step ${first} has started. The runbook lists the risks under "Rollback".`];
+  return [t`A rollback can lose data once step ${first} has started: see "Rollback".`];
 }
 
 /**
