@@ -5,6 +5,7 @@ import { distinctByJson } from '../../../../lab/upgrade/instructions/instruction
 import { conditionWaitMs } from '../checks/checks.ts';
 import type { Runbook } from '../runbook.ts';
 import { chapterBlocks, list, paragraph, type RunbookBlock, step, withHeading } from './blocks.ts';
+import { decisionBlocks } from '../decision.ts';
 import { displayText } from './display-text.ts';
 import { dryRunScope } from '../../rehearsal/result/scope.ts';
 import { outageSummary, outageText, pauseSummary } from '../outages.ts';
@@ -87,6 +88,7 @@ function verdict(runbook: Runbook): RunbookBlock[] {
     ...(answer === undefined ? [dryRunScope()] : scope).map((text) => paragraph(text)),
     ...[...runbook.mistakes, ...dangers].map((text) => paragraph(text, { tone: 'warning' })),
     ...(answer === undefined ? [] : [paragraph(answer), ...list(evidence)]),
+    ...decisionBlocks(runbook.decision),
     paragraph(t`What can the resulting cluster lose?`, { tone: 'verdict' }),
     ...list([...exposureSentences(runbook.exposure), ...runbook.trials]),
     ...risks.map((text) => paragraph(text)),
