@@ -9,7 +9,6 @@ apache:
   wait: 5
   checkMessages: 15
   killTrial: 20
-  disconnectionTrial: 75
 own:
   clusterRow: 60
   programRow: 25 # not measured: Apache's time, scaled like clusterRow
@@ -19,4 +18,3 @@ own:
   wait: 0
   checkMessages: 6
   killTrial: 7
-  disconnectionTrial: 50

@@ -15,7 +15,6 @@ const durations = z.strictObject({
   wait: seconds,
   checkMessages: seconds,
   killTrial: seconds,
-  disconnectionTrial: seconds,
 });
 
 export type WorkDurations = Readonly<z.output<typeof durations>>;
