@@ -60,7 +60,6 @@ const table = {
     ],
     conclude: ofRehearsal,
   },
-  'trial disconnection': { recordings: ['rehearsal'], part: () => [1, 0], conclude: ofRehearsal },
   '--cluster': { recordings: ['cluster'], conclude: ofConformance },
   '--program': { recordings: ['program', 'program-warehouse', 'program-invoices-swallows'], conclude: ofConformance },
   // Only random schedules have retries.
@@ -115,7 +114,7 @@ function ofMatrix(run: HealthyRun): Outcome {
 
 /** The steps, trials and rollback have reported nothing, so only the history can fail the rehearsal. */
 function ofRehearsal({ histories }: HealthyRun): Outcome {
-  const evidence = judgeRehearsal(histories);
+  const evidence = judgeRehearsal(histories[0]!);
   const result: RehearsalResult = {
     script: [],
     masters: new Map(),

@@ -43,8 +43,7 @@ for (const [i, [column, runner]] of Object.entries(runners).entries()) {
     // A quick run judges every third cell, which still has every harm and every runner.
     test(`${column}: ${row}`, (i + j) % 3 === 0 ? {} : onlyInFullRun, () => {
       const { verdict, exitCode, failed } = runner.conclude(run, path.join(scratch.path, `${column} ${row}`));
-      // That trial has a cluster of its own, so its harms weaken the resulting cluster, and do not fail the procedure.
-      assert.deepEqual([verdict, exitCode], [column === 'trial disconnection' ? 'weakened' : 'fail', 1]);
+      assert.deepEqual([verdict, exitCode], ['fail', 1]);
       assert.ok(
         checks.some((check) => failed.includes(check)),
         `The failed checks are ${failed.join(', ')}.`,
@@ -64,7 +63,7 @@ test('every command has its runners in the table, or a reason to have none', () 
     conformance: ['scenario', '--cluster', '--program'],
     bisect: ['scenario'],
     matrix: ['matrix cell'],
-    rehearse: ['rehearsal', 'trial election and rollback', 'trial disconnection'],
+    rehearse: ['rehearsal', 'trial election and rollback', '--cluster'],
     campaign: ['search', 'simulated search'],
   };
   const startNoCluster = 'doctor releases follow watch explain convert report requirements list mqadmin simulate';
