@@ -3581,8 +3581,6 @@
   "下一步"
 "none changes":
   "没有变化"
-"The runbook has the alternatives. To accept, copy an entry into a file, and write the reason:":
-  "其他选择见操作手册。要接受某一项，请把它的条目复制到文件中，并写明理由："
 "Find the cause in {0}, correct it, and rehearse again.":
   "在 {0} 中查明原因，修正后再次演练。"
 "Repeat the command with --accept FILE --name {0}, which takes seconds. Or choose another release or other settings.":
@@ -3661,6 +3659,10 @@
   "当前配置允许这种丢失。"
 "Apache's clients can need 30 s more to find a new master.":
   "Apache 的客户端可能还需要 30 秒才能找到新的 Master。"
+"See \"Open decisions\" in the runbook. To accept one, copy its entry into a file, and write the reason:":
+  "详见操作手册的“待决事项”。要接受某一项，请把它的条目复制到文件中，并写明理由："
+"DLedger mode ignores flushDiskType, which takes effect as {0} after the upgrade.":
+  "DLedger 模式忽略 flushDiskType；升级后它以 {0} 生效。"
 "Result: {0}":
   "结果：{0}"
 "Not tested: {0}.":

@@ -48,7 +48,9 @@ export function guaranteeChangeMessages(
   };
 }
 
-function differenceText({ guarantee, before, after }: PlannedGuaranteeChange): string {
+function differenceText({ guarantee, before, after, wasDLedger }: PlannedGuaranteeChange): string {
+  if (guarantee === 'flush' && wasDLedger)
+    return t`DLedger mode ignores flushDiskType, which takes effect as ${after} after the upgrade.`;
   return t`${translated(guaranteeDescriptions[guarantee].title)} is ${translated(before)} now, and ${translated(after)} after the upgrade.`;
 }
 

@@ -41,4 +41,8 @@ test('a DLedger group with SYNC_FLUSH is told that its mode ignores the key', as
   const { printed } = await dryRunOf(files, { from: '4.9.7', to: '5.5.1', goal: 'new-release', verbose: false });
   assert.match(printed, /DLedger mode ignores flushDiskType, and the sends to\s+orders\s+do not wait/);
   assert.doesNotMatch(printed, /\(ASYNC_FLUSH\)/);
+  const leaving = { from: '4.9.7', to: '5.5.1', plan: 'dledger-with-its-data', controllers: 'c1,c2,c3' };
+  const moved = await dryRunOf(files, leaving);
+  assert.match(moved.printed, /DLedger mode ignores flushDiskType, which takes effect as SYNC_FLUSH/);
+  assert.doesNotMatch(moved.printed, /is ASYNC_FLUSH now/);
 });

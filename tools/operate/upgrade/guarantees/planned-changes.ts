@@ -11,6 +11,8 @@ export interface PlannedGuaranteeChange extends GuaranteeDifference {
   readonly member: SiteMember;
   /** The broker's configuration after the last step. */
   readonly file: ConfFile;
+  /** Whether the group was in DLedger mode before the first step. */
+  readonly wasDLedger: boolean;
 }
 
 /**
@@ -38,6 +40,7 @@ export function plannedGuaranteeChanges(files: PlannedFiles): PlannedGuaranteeCh
         stateOf(oldReplica, firstTarget(oldReplica), serverOf(oldReplica)!.file.facts.pairs, old.length).guarantees,
     );
     if (before.length === 0) return [];
+    const wasDLedger = serverOf(old[0]!)!.file.flag('enableDLegerCommitLog');
     return replicas.flatMap((member, i) => {
       const { file, guarantees } = stateOf(
         member,
@@ -48,7 +51,7 @@ export function plannedGuaranteeChanges(files: PlannedFiles): PlannedGuaranteeCh
       const predecessor = before[member.joins ? i : old.indexOf(member)] ?? before.at(-1)!;
       return guaranteeDifferences(predecessor, before, guarantees)
         .filter(({ guarantee }) => !member.joins || (guarantee !== 'data' && guarantee !== 'ports'))
-        .map((difference) => Object.assign(difference, { member, file }));
+        .map((difference) => Object.assign(difference, { member, file, wasDLedger }));
     });
   });
 }

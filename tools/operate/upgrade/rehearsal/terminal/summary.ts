@@ -96,7 +96,7 @@ function openLines(open: readonly AcceptableRisk[]): string[] {
     `- { finding: ${upgradeFindingPrefix}${name}, reason: "" }`,
     ...fitted(summary, width - 4, entryLinesMax).map((line) => `  # ${line}`),
   ]);
-  const how = t`The runbook has the alternatives. To accept, copy an entry into a file, and write the reason:`;
+  const how = t`See "Open decisions" in the runbook. To accept one, copy its entry into a file, and write the reason:`;
   return open.length === 0 ? [] : [...section(t`To decide`, [how]), ...entries];
 }
 
