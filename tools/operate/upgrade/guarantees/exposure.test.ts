@@ -41,8 +41,9 @@ test('a DLedger group with SYNC_FLUSH is told that its mode ignores the key', as
   const { printed } = await dryRunOf(files, { from: '4.9.7', to: '5.5.1', goal: 'new-release', verbose: false });
   assert.match(printed, /DLedger mode ignores flushDiskType, and the sends to\s+orders\s+do not wait/);
   assert.doesNotMatch(printed, /\(ASYNC_FLUSH\)/);
-  const leaving = { from: '4.9.7', to: '5.5.1', plan: 'dledger-with-its-data', controllers: 'c1,c2,c3' };
-  const moved = await dryRunOf(files, leaving);
+  const controller = 'controllerDLegerGroup=g\ncontrollerDLegerPeers=n0-ctl:9878\ncontrollerDLegerSelfId=n0\n';
+  const leaving = { from: '4.9.7', to: '5.5.1', plan: 'dledger-with-its-data' };
+  const moved = await dryRunOf({ ...files, 'controller.conf': controller }, leaving);
   assert.match(moved.printed, /DLedger mode ignores flushDiskType, which takes effect as SYNC_FLUSH/);
   assert.doesNotMatch(moved.printed, /is ASYNC_FLUSH now/);
 });

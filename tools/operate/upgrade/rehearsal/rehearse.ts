@@ -134,7 +134,7 @@ async function runRehearsal(
   if (options.dryRun) return finish(null);
 
   const argumentOf = (target: Target) => targetArgument(target, settings, options);
-  const inputs = digestOfInputs(settings, rehearsal, argumentOf);
+  const inputs = digestOfInputs(options, settings, rehearsal, argumentOf);
   const mayRestore = options.accept !== undefined && earlierRun !== null && confirm === undefined;
   const restored = mayRestore ? restoreRehearsal(earlierRun, evidenceFolder, inputs, rehearsal) : null;
   if (restored !== null) return finish(restored.result, restored.ended);

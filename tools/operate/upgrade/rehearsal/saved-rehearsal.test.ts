@@ -18,7 +18,7 @@ async function digestOf(folder: string, more: Partial<RehearseArguments> = {}): 
   const ignore = () => undefined;
   const { settings } = await resolveRequest(request, held, ignore);
   await using rehearsal = await Rehearsal.prepare({ ...settings, onEvent: ignore, onProgress: ignore });
-  return digestOfInputs(settings, rehearsal, ({ name }) => name);
+  return digestOfInputs(options, settings, rehearsal, ({ name }) => name);
 }
 
 test('the inputs of a rehearsal are its files, steps and options, but not what is accepted or printed', async () => {

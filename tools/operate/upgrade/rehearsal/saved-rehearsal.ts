@@ -11,9 +11,11 @@ import { hashOfSources, hashOfTarget } from '../../../suite/matrix/content-hash.
 import { readJsonOrNull } from '../follow/progress.ts';
 import { isWrittenForUser } from './earlier-run.ts';
 import type { Rehearsal, RehearsalResult } from './rehearsal.ts';
-import type { ResolvedRequest } from './request.ts';
+import type { RehearseArguments, ResolvedRequest } from './request.ts';
 
 const savedFile = 'server-logs/result.json';
+/** The options that change nothing that is measured. Any other option counts as an input. */
+const neutralOptions = new Set(['accept', 'name', 'folder', 'language', 'verbose', 'changes', 'json', 'step']);
 
 interface SavedRehearsal {
   readonly inputs: string;
@@ -38,16 +40,17 @@ export interface RestoredRehearsal {
  * @param argumentOf returns a target as `--target` would name it
  */
 export function digestOfInputs(
+  options: RehearseArguments,
   settings: ResolvedRequest['settings'],
   rehearsal: Pick<Rehearsal, 'script'>,
   argumentOf: (target: Target) => string,
 ): string {
   const { servers, plan, from, to, stores, access, auxiliaryFiles, proxies = [] } = settings;
-  const { profile, seed, overrides, without, wayBack, failover, showTheLoss } = settings;
+  const deciding = Object.entries(options).filter(([name]) => !neutralOptions.has(name));
   const inputs = [
     hashOfSources(),
     [from, to].map((target) => [target.name, hashOfTarget(argumentOf(target))]),
-    { profile, seed, overrides, without, wayBack, failover, showTheLoss },
+    deciding.toSorted(([a], [b]) => a.localeCompare(b)),
     servers.map(({ name, address, joins, runs, replaces, file }) => [name, address, joins, runs, replaces, file.facts]),
     Array.from(new Set(servers.map(({ sources }) => sources)), (sources) => [...sources]),
     [auxiliaryFiles, access?.account, proxies.map(({ facts }) => facts)],

@@ -59,9 +59,7 @@ export function lastScreen(input: ScreenInput): string {
       ...section(t`Accepted`, decision.accepted.map(acceptedText), entryLinesMax),
       ...openLines(decision.open),
       ...section(t`Not tested`, notTested === null ? [] : [notTested.join(t`; `)]),
-      ...section(t`Runbook`, [
-        [path.join(folder, 'runbook.html'), ...rollbackRiskSummary(runbook.backWarnings)].join('  '),
-      ]),
+      ...labelled(t`Runbook`, packed(path.join(folder, 'runbook.html'), rollbackRiskSummary(runbook.backWarnings))),
       ...section(t`Next`, [next]),
       ...toCopy.map((line) => `  ${line}`),
     ],
@@ -74,17 +72,8 @@ function failureLines({ failures: { rows, notes } }: DecisionFacts): string[] {
   return [...table, ...(notes.length === 0 ? [] : wrapped(notes.reduce(joinSentences)))];
 }
 
-/** A change is never split between two lines. */
 function settingsLines(diffs: readonly SettingsDiff[]): string[] {
-  const lines = diffs.flatMap(({ servers, changes }) => {
-    const packed = [displayText(`${servers}:`)];
-    for (const change of changes.map(displayText)) {
-      const longer = `${packed.at(-1)}  ${change}`;
-      if (stringWidth(longer) <= width - labelWidth) packed[packed.length - 1] = longer;
-      else packed.push(`  ${change}`);
-    }
-    return packed;
-  });
+  const lines = diffs.flatMap(({ servers, changes }) => packed(`${servers}:`, changes));
   return labelled(t`Settings`, lines.length === 0 ? [t`none changes`] : lines);
 }
 
@@ -134,6 +123,17 @@ function section(label: string, texts: readonly string[], linesMax = Infinity): 
 function labelled(label: string, lines: readonly string[]): string[] {
   const padded = label + ' '.repeat(labelWidth - stringWidth(label));
   return lines.map((line, i) => (i === 0 ? padded : ' '.repeat(labelWidth)) + line);
+}
+
+/** Puts as many items on a line as fit, and splits none. */
+function packed(first: string, items: readonly string[]): string[] {
+  const lines = [displayText(first)];
+  for (const item of items.map(displayText)) {
+    const longer = `${lines.at(-1)}  ${item}`;
+    if (stringWidth(longer) <= width - labelWidth) lines[lines.length - 1] = longer;
+    else lines.push(`  ${item}`);
+  }
+  return lines;
 }
 
 function wrapped(text: string, first = ''): string[] {
