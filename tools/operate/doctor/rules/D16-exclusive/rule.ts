@@ -1,7 +1,8 @@
 import { isJRaft } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { diagnosticAt, type Rule } from '../../rule.ts';
+import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { type Diagnostic, diagnosticAt, type Rule } from '../../rule.ts';
 
 function broker(file: ConfFile) {
   if (!inControllerMode(file)) return [];
@@ -50,6 +51,21 @@ function unusedRaftKeyDiagnostics(file: ConfFile) {
   ];
 }
 
+const deletesTopics = 'deleteTopicWithBrokerRegistration';
+
+/** A NameServer with this key takes each registration for the broker's whole list of topics. */
+function partialRegistrationDiagnostics({ namesrvs, brokers }: Deployment): Diagnostic[] {
+  const namesrv = namesrvs.find((file) => file.flag(deletesTopics));
+  if (namesrv === undefined) return [];
+  const beside = `${namesrv.path} has ${deletesTopics} = true`;
+  const split = 'enableSplitRegistration';
+  const single = 'enableSingleTopicRegister';
+  return brokers.flatMap((file) => [
+    ...(file.flag(split) ? [diagnosticAt('split-registration', file, split, `${split} = true, and ${beside}`)] : []),
+    ...(file.flag(single) ? [] : [diagnosticAt('single-topic', file, single, `${single} is not true, but ${beside}`)]),
+  ]);
+}
+
 const conversion = 'you have converted the store of every broker in the group (see docs/leave-dledger.md).';
 
 export const rule: Rule = {
@@ -86,6 +102,29 @@ export const rule: Rule = {
       reason: 'Controller mode cannot read a DLedger store that has not been converted.',
       proof: { scenario: 'dledger-in-place-forced' },
     },
+    'split-registration': {
+      severity: 'warning',
+      finds: 'enableSplitRegistration with a NameServer that has deleteTopicWithBrokerRegistration',
+      consequence:
+        'Once a broker has more topics than splitRegistrationSize, 800 by default, each part of its registration deletes the routes of the other parts.',
+      remedy: markAdviceFromSource(
+        `Remove enableSplitRegistration from the brokers, or ${deletesTopics} from the NameServers.`,
+      ),
+      reason: 'Such a NameServer deletes the routes of the topics that a registration does not name.',
+      proof: 'no scenario combines these keys',
+    },
+    'single-topic': {
+      severity: 'warning',
+      finds: 'deleteTopicWithBrokerRegistration without enableSingleTopicRegister on the brokers',
+      consequence:
+        "Creating or changing a topic deletes the routes of the broker's other topics, until its next full registration.",
+      remedy: markAdviceFromSource(
+        `Set enableSingleTopicRegister = true on brokers of 5.1.4 or later, or remove ${deletesTopics} from the NameServers.`,
+      ),
+      link: 'https://github.com/apache/rocketmq/issues/7884',
+      reason: 'Without that key, a broker announces a new topic in a registration that names only this topic.',
+      proof: 'no scenario combines these keys',
+    },
     kernel: {
       severity: 'warning',
       harm: 'misled',
@@ -98,5 +137,9 @@ export const rule: Rule = {
       proof: { scenario: 'controller-default/controllerType' },
     },
   },
-  check: ({ brokers, controllers }) => [...brokers.flatMap(broker), ...controllers.flatMap(unusedRaftKeyDiagnostics)],
+  check: (deployment) => [
+    ...deployment.brokers.flatMap(broker),
+    ...deployment.controllers.flatMap(unusedRaftKeyDiagnostics),
+    ...partialRegistrationDiagnostics(deployment),
+  ],
 };

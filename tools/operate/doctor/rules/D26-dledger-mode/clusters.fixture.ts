@@ -20,6 +20,11 @@ export const cases: readonly RuleTestCase[] = [
     nearMiss: [dledgerBroker(0, { brokerRole: 'SYNC_MASTER', brokerId: 0 }), ...others],
   },
   {
+    finds: ['D26/flush'],
+    bad: dledgerGroup({ flushDiskType: 'SYNC_FLUSH' }),
+    nearMiss: dledgerGroup({ flushDiskType: 'ASYNC_FLUSH' }),
+  },
+  {
     finds: ['D26/leave'],
     bad: dledgerGroup(),
     nearMiss: [fixedBroker(0), fixedBroker(1)],

@@ -19,6 +19,16 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     ...(isRefused
       ? [diagnosticAt('slave', broker, 'brokerRole', `brokerRole = SLAVE with brokerId ${id} in DLedger mode`)]
       : []),
+    ...(broker.text('flushDiskType') === 'SYNC_FLUSH'
+      ? [
+          diagnosticAt(
+            'flush',
+            broker,
+            'flushDiskType',
+            'flushDiskType = SYNC_FLUSH, but DLedger mode ignores flushDiskType',
+          ),
+        ]
+      : []),
     ...leaving(broker),
   ];
 }
@@ -70,6 +80,18 @@ export const rule: Rule = {
       consequence: 'The broker exits at start with code 253: "Slave\'s brokerId must be > 0".',
       remedy: 'Remove brokerRole and brokerId: the group elects its master, and ids are derived from dLegerSelfId.',
       reason: 'The broker checks the role before it checks the mode.',
+      proof: noScenario,
+    },
+    flush: {
+      severity: 'warning',
+      harm: 'misled',
+      finds: 'flushDiskType = SYNC_FLUSH in DLedger mode',
+      consequence:
+        'Sends do not wait for the disk. If a majority of the group loses power at once, the last acknowledged messages can be lost.',
+      remedy: markAdviceFromSource(
+        'Remove the line, and check that the members do not share a power supply. In controller mode, sends can wait for the disk.',
+      ),
+      reason: 'DLedger flushes its log in the background.',
       proof: noScenario,
     },
     leave: {
