@@ -20,11 +20,15 @@ export interface AddressedNamesrv {
  * entry of the brokers' `namesrvAddr` by host, then port, then position. Listed NameServers without a file run with
  * default settings. Throws `SetupError`.
  * @param namesrvAddrs addresses given by the user, for brokers that get them on their command line
+ * @param namesrvs the files to match
  */
-export function namesrvsWithAddresses(deployment: Deployment, namesrvAddrs: readonly string[]): AddressedNamesrv[] {
+export function namesrvsWithAddresses(
+  deployment: Deployment,
+  namesrvAddrs: readonly string[],
+  namesrvs: readonly ConfFile[] = deployment.namesrvs,
+): AddressedNamesrv[] {
   const listed = listedBy(deployment, namesrvAddrs);
-  const { namesrvs, brokers } = deployment;
-  const [first] = brokers;
+  const [first] = deployment.brokers;
   if (listed.length < namesrvs.length) {
     const where =
       namesrvAddrs.length > 0 ? '--namesrv names' : `${first!.path}:${first!.line('namesrvAddr')} namesrvAddr lists`;
@@ -33,7 +37,7 @@ export function namesrvsWithAddresses(deployment: Deployment, namesrvAddrs: read
     );
   }
   const free = new Set(listed);
-  const withFiles = assignAddresses(deployment, free);
+  const withFiles = assignAddresses(namesrvs, deployment, free);
   const others = [...free].map((address) => {
     return { address, file: withoutFile(address, first!.version), hasFile: false, isAddressGuessed: false };
   });
@@ -67,8 +71,7 @@ function listedBy({ brokers }: Deployment, namesrvAddrs: readonly string[]): rea
 }
 
 /** Assigns an address to each NameServer file, and removes it from `free`. */
-function assignAddresses(deployment: Deployment, free: Set<string>): AddressedNamesrv[] {
-  const { namesrvs } = deployment;
+function assignAddresses(namesrvs: readonly ConfFile[], deployment: Deployment, free: Set<string>): AddressedNamesrv[] {
   const take = (isWanted: (address: string) => boolean) => {
     const found = [...free].find(isWanted);
     if (found !== undefined) free.delete(found);

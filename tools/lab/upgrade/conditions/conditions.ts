@@ -1,3 +1,4 @@
+import { splitAddresses } from '../../../../reference-impl/base/address.ts';
 import { MASTER_ID } from '../../../../reference-impl/remoting/bodies/broker-data.ts';
 import type { ConditionScope } from '../../../model/cluster/conditions/answer.ts';
 import {
@@ -18,7 +19,7 @@ import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { Condition } from './condition.ts';
 import type { Load } from '../load/load.ts';
 import { type ConditionContext, type ConditionCheckResult, resultFromProblem } from './condition-context.ts';
-import { isRunning, processOf, type SiteMember } from '../site.ts';
+import { isRunning, processOf, type Site, type SiteMember } from '../site.ts';
 import {
   checkOffsetsCopied,
   checkQueuesBuilt,
@@ -53,8 +54,19 @@ const shared =
   (condition: ClusterCondition): Check =>
   async ({ site, load, members, groups }) => {
     const snapshot = await site.cluster.observer.snapshot(snapshotSourcesFor(condition), load.topics);
-    return resultOf(condition, snapshot, { servers: members.map(({ name }) => name), groups });
+    const unlisted = condition === 'writes forbidden' ? unlistedNamesrvs(site, groups) : [];
+    const namesrvs = snapshot.namesrvs.filter(({ name }) => !unlisted.includes(name));
+    return resultOf(condition, { ...snapshot, namesrvs }, { servers: members.map(({ name }) => name), groups });
   };
+
+/** The names of the added NameServers that cannot know these groups yet, because some of their brokers do not list them. */
+function unlistedNamesrvs(site: Site, groups: readonly string[]): string[] {
+  const lists = groups
+    .flatMap((group) => site.replicas(group))
+    .map(({ prepared }) => String(prepared.config.namesrvAddr));
+  const isListed = ({ address }: SiteMember) => lists.every((list) => splitAddresses(list).includes(address));
+  return site.namesrvs.filter((namesrv) => namesrv.joins && !isListed(namesrv)).map(({ name }) => name);
+}
 
 /**
  * The check for each condition. Those that use neither `shared` nor `resultOf` need something that only the lab has:

@@ -30,6 +30,7 @@ export const stepSelectors = [
   'it if its data folder is renamed',
   'everything',
   'NameServers',
+  'joining NameServers',
   'controllers',
   'joining controllers',
   'its controller',
@@ -52,7 +53,7 @@ export const selectorSynonyms = {
 
 export function rolesOfSelector(selector: StepSelector | StageSelector): Role[] {
   if (selector === 'everything') return ['namesrv', 'controller', 'broker'];
-  if (selector.endsWith('NameServer') || selector === 'NameServers') return ['namesrv'];
+  if (selector.includes('NameServer')) return ['namesrv'];
   return [selector.includes('controller') ? 'controller' : 'broker'];
 }
 

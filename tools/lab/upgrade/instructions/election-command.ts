@@ -15,11 +15,14 @@ const idOfAddress = String.raw`/^InSyncReplica/ && index($0, "\047" address "\04
 export function electMasterInstruction({ operations, values, isUpgraded }: InstructionContext): InstructionPart[] {
   const { name, address, controller = '', cluster = '', group = '' } = values;
   const mqadmin = (...args: string[]) => operations.mqadmin(args, isUpgraded);
+  const record = mqadmin('getSyncStateSet', '-a', controller, '-b', group);
   const lastArgument = {
-    query: mqadmin('getSyncStateSet', '-a', controller, '-b', group).argv,
+    query: record.argv,
     filter: ['awk', '-F', '[=,]', '-v', `address=${address}`, idOfAddress],
   };
   return [
+    textPart(t`If this shows ${address} as MasterAddr, skip the next command:`),
+    { ...record, readOnly: true },
     textPart(t`Make ${name} the master. This fails unless the SyncStateSet has a broker at ${address}:`),
     { ...mqadmin('electMaster', '-a', controller, '-c', cluster, '-bn', group, '-b'), lastArgument },
   ];

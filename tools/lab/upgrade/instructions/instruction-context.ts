@@ -2,9 +2,11 @@ import type { KeyChange } from './key-changes.ts';
 import type { PlatformOperations, ServerState } from './operations.ts';
 import type { PlaceholderValues } from './placeholders.ts';
 import type { Effects } from '../effects.ts';
+import type { SiteMember } from '../site.ts';
 
 /** What an instruction needs to know about one server at one step. */
 export interface InstructionContext {
+  readonly member: SiteMember;
   readonly effects: Effects;
   readonly operations: PlatformOperations;
   /** The platform operations of the group's master, which is the server that the `master.` placeholders refer to. */

@@ -19,6 +19,7 @@ const operation = z.enum([
   'copy accounts',
   'copy log',
   'elect',
+  'set leftovers aside',
 ]);
 /**
  * The schema of one word of a command. Its error message mentions quotes, because YAML parses an unquoted placeholder

@@ -8,6 +8,7 @@ import {
   textPart,
 } from './instruction.ts';
 import { electMasterInstruction } from './election-command.ts';
+import { renameLeftoversInstruction } from './leftover-commands.ts';
 import { logCopyCommands } from './log-copy.ts';
 import { type KeyChange, changesForDisplay } from './key-changes.ts';
 import { fillPlaceholders } from './placeholders.ts';
@@ -192,6 +193,8 @@ function operationParts(name: OperationName, context: InstructionContext): Instr
       return liveUpdateInstruction(t`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
     case 'elect':
       return electMasterInstruction(context);
+    case 'set leftovers aside':
+      return renameLeftoversInstruction(context.member);
     case 'copy log':
       return logCopyCommands(values).flatMap(({ run, values: commandValues }) =>
         partsOf({ run }, { ...context, values: { ...values, ...commandValues } }),

@@ -20,7 +20,8 @@ export function findLeftoversInstruction(member: SiteMember): InstructionPart[] 
 }
 
 export function renameLeftoversInstruction(member: SiteMember): InstructionPart[] {
-  return whereStoreIs(member, forEachLeftover(member, `mv "$f" "$f${setAsideSuffix}"`));
+  const text = t`${member.labels.name ?? member.name} must be running outside controller mode. Rename its epoch file and broker id, with which another upgrade could erase its commit log:`;
+  return [textPart(text), ...whereStoreIs(member, forEachLeftover(member, `mv "$f" "$f${setAsideSuffix}"`))];
 }
 
 const storeOf = (member: SiteMember) => member.labels.store ?? member.storeFolder!;

@@ -25,7 +25,7 @@ export function placeholderValuesOf(
   const ofMaster = Object.entries(master === undefined ? {} : ownValues(master));
   return {
     ...Object.fromEntries(ofMaster.map(([name, value]) => [`master.${name}`, value])),
-    namesrvs: site.namesrvs.map(({ address }) => address).join(';'),
+    namesrvs: site.namesrvs.flatMap(({ address, joins }) => (joins ? [] : address)).join(';'),
     controllers: controllers.map(({ controllerAddress }) => controllerAddress).join(';'),
     controller: controllers[0]?.controllerAddress ?? '',
     peers: controllers.map(peerOf).join(';'),

@@ -4,6 +4,7 @@ import { type SiteMember, raftIdOf } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import { undrainedGroupMistake } from './store-rules.ts';
 import type { Effects } from '../effects.ts';
+import { missingRegistration } from '../state/registrations.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { replicasNeeded } from '../script/synchronous-replication.ts';
@@ -36,8 +37,7 @@ export const endOfPlanRules: readonly EndRule[] = [
       const isReplacement = (other: SiteMember) =>
         other.controllerAddress === controllerAddress || (other.joins && raftIdOf(other) === raftIdOf(member));
       if (member.role === 'controller' && state.runningControllers.some(isReplacement)) return null;
-      if (group !== null && (isReplaced(group, state) || isRetired(group, state)))
-        return undrainedGroupMistake(group, state);
+      if (group !== null && isReplaced(group, state)) return undrainedGroupMistake(group, state);
       if (state.of(member).isRetired) return null;
       return {
         harm: t`${name} stops here, and no later step starts it.`,
@@ -60,6 +60,44 @@ export const endOfPlanRules: readonly EndRule[] = [
         proof: { condition: 'online', members: [member], step: number },
       };
     },
+  },
+  {
+    id: 'left-incomplete',
+    about: 'The servers that remain after a retirement cannot serve a group, or cannot replace its master.',
+    consequences: ['no-writable-group', 'last-nameserver', 'controller-majority', 'endless-wait'],
+    isCause: ({ retires }) => retires === true,
+    check(member, { state }) {
+      const harm = state.of(member).isRetired ? harmOfRetirement(member, state) : null;
+      return harm === null ? null : { harm, remedy: t`Keep ${member.name}, or give its work to another server first.` };
+    },
+  },
+  {
+    id: 'left-unregistered',
+    about: 'A NameServer runs after the last step, but some broker does not register with it.',
+    consequences: [],
+    isCause: ({ process }) => process === 'starts',
+    check(member, { state }) {
+      const missing = missingRegistration(member.group === null ? state.site.brokers : [member], state);
+      if (missing === undefined) return null;
+      const { broker, namesrv } = missing;
+      return {
+        harm: t`After the last step, ${broker.name} does not register with ${namesrv.name}, so the clients that ask that NameServer cannot find it.`,
+        remedy: t`Restart every broker with namesrvAddr set to '{namesrvs}', or retire ${namesrv.name}.`,
+      };
+    },
+  },
+  {
+    id: 'left-epochs',
+    about: 'A broker leaves controller mode, and keeps its epoch file.',
+    consequences: [],
+    isCause: ({ process }) => process === 'starts',
+    check: (member, { state }) =>
+      state.of(member).hasStaleEpochs && state.modeOf(member) !== 'elected'
+        ? {
+            harm: t`${member.name} keeps its epoch file, with which a later move to controller mode can erase its commit log.`,
+            remedy: t`Add "set leftovers aside: replicas" and "forget group: master" after this step.`,
+          }
+        : null,
   },
   {
     id: 'whole-group-down',
@@ -161,7 +199,10 @@ export const endOfPlanRules: readonly EndRule[] = [
     id: 'not-restarted',
     about: 'A server gets another release or setting, and is not restarted afterwards.',
     consequences: ['not-upgraded'],
-    isCause: ({ files }, { process, target }) => files === (process?.target === target ? 'sets' : 'switches release'),
+    isCause: ({ files, adminArguments }, { process, target }) =>
+      process?.target === target
+        ? files === 'sets' || adminArguments?.[0] === 'updateBrokerConfig'
+        : files === 'switches release',
     check(member, { state }) {
       const { process, settings, target } = state.of(member);
       if (process === null) return null;
@@ -194,8 +235,22 @@ export const endOfPlanRules: readonly EndRule[] = [
   },
 ];
 
+function harmOfRetirement({ group, role, controllerAddress }: SiteMember, state: PlannedState): string | null {
+  if (group !== null) {
+    if (state.running(group).length === 0) return null;
+    if (!state.hasMaster(group)) return t`After the last step, ${group} has only slaves, and accepts no writes.`;
+    return state.lacksReplicas(group)
+      ? t`After the last step, ${group} requires more replicas than it has, and acknowledges no message.`
+      : null;
+  }
+  const brokers = state.site.brokers.filter((broker) => state.runs(broker));
+  if (role === 'namesrv' && !state.site.namesrvs.some((namesrv) => state.runs(namesrv)))
+    return t`No NameServer runs after this step, so a client that starts or needs a new route fails.`;
+  const elected = brokers.find((broker) => state.modeOf(broker) === 'elected');
+  return controllerAddress !== null && elected !== undefined && !state.canElect
+    ? t`After the last step, the controllers have no majority, so ${elected.group} cannot fail over.`
+    : null;
+}
+
 const isReplaced = (group: string, state: PlannedState) =>
   state.site.replicasAndSuccessors(group).some((replica) => replica.replaces === group && state.runs(replica));
-
-const isRetired = (group: string, state: PlannedState): boolean =>
-  state.site.replicas(group).every((replica) => state.of(replica).isRetired);

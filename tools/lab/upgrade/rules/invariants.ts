@@ -3,6 +3,7 @@
 import { t } from '../../../base/text/language.ts';
 import { type PlannedState, permitsWrites, usesOldControllerFormat } from '../state/planned-state.ts';
 import { type SiteMember, hostsController } from '../site.ts';
+import { registersWith, runningNamesrvs } from '../state/registrations.ts';
 import type { StepContext } from '../state/step-context.ts';
 import type { PlanRule, PlanRuleViolation } from './order-rule.ts';
 import type { StepOrderMistake } from './warning.ts';
@@ -19,6 +20,13 @@ export interface PlanInvariant extends PlanRule {
 const namesOf = (members: readonly SiteMember[]) => members.map(({ name }) => name).join(', ');
 const allGroups = ({ site }: PlannedState) => [...site.groups(false), ...site.groups(true)];
 const openGroups = (state: PlannedState) => allGroups(state).filter((group) => state.isOpen(group));
+
+function unregisteredBroker(state: PlannedState): SiteMember | undefined {
+  const namesrvs = runningNamesrvs(state);
+  if (namesrvs.length === 0) return undefined;
+  const isRegistered = (broker: SiteMember) => namesrvs.some((namesrv) => registersWith(broker, namesrv, state));
+  return state.site.brokers.find((broker) => state.runs(broker) && !isRegistered(broker));
+}
 
 export const planInvariants: readonly PlanInvariant[] = [
   {
@@ -55,6 +63,16 @@ export const planInvariants: readonly PlanInvariant[] = [
         proof: { condition: 'another serves', members, step: number },
       };
     },
+  },
+  {
+    id: 'no-nameserver',
+    about: 'NameServers run, but a running broker lists none of them.',
+    consequences: ['left-unregistered'],
+    holds: (state) => unregisteredBroker(state) === undefined,
+    mistake: ({ state }) => ({
+      harm: t`${unregisteredBroker(state)!.name} registers with no NameServer, so clients cannot find it.`,
+      remedy: t`Before this step, restart every broker with a namesrvAddr that lists a NameServer that runs.`,
+    }),
   },
   {
     id: 'controller-majority',

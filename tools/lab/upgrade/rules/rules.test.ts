@@ -114,7 +114,7 @@ const mistakes: readonly (readonly [expected: string, steps: readonly string[], 
     ['stop: controllers', 'clear: { except: [] }, on: controllers', 'start: controllers'],
     '5.5.1',
   ],
-  ['14 epochs-in-use', [...move, 'stop: slaves', 'delete: [epochFile*], on: slaves', 'start: slaves']],
+  ['15 epochs-in-use', [...move, 'stop: slaves', 'delete: [epochFile*], on: slaves', 'start: slaves']],
   ['6 slave-first', ['stop: replicas', ...swap]],
   ['4 left-without-master', ['stop: replicas', ...swap.toSpliced(1, 1)]],
   [

@@ -9,9 +9,14 @@ const raftGroupDefaults = { controllerDLegerGroup: '', controllerType: 'DLedger'
 export const serverStartRules: readonly OrderRule[] = [
   {
     id: 'controller-needs-release',
-    about: 'A 4.x NameServer starts with enableControllerInNamesrv.',
+    about: 'A controller starts on 4.x, or a 4.x NameServer starts with enableControllerInNamesrv.',
     check(member, { state }) {
       const { settings, target } = state.of(member);
+      if (member.role === 'controller' && target.release === 'old')
+        return {
+          harm: t`${member.name} cannot start on 4.x, which has no controllers.`,
+          remedy: t`Leave it on the new release, or retire it.`,
+        };
       if (member.role !== 'namesrv' || target.release !== 'old' || !isSettingTrue(settings.enableControllerInNamesrv))
         return null;
       return {

@@ -1,51 +1,21 @@
-import path from 'node:path';
 import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
-import { fillPlaceholders, storePaths } from '../instructions/placeholders.ts';
 import { type PlannedState, usesOldControllerFormat } from '../state/planned-state.ts';
-import { type SiteMember } from '../site.ts';
+import type { SiteMember } from '../site.ts';
 import { configuredBrokerRole, waitsForSlave } from '../script/synchronous-replication.ts';
 import { missingSynchronousSettings } from '../verbs/missing-settings.ts';
-import type { StepContext } from '../state/step-context.ts';
+import { brokerStartRule } from './broker-start-rule.ts';
+import { storeStartRules } from './store-start-rules.ts';
 import type { OrderRule } from './order-rule.ts';
-import type { StepOrderMistake } from './warning.ts';
 import { hasKnownIssue } from '../script/release-ranges.ts';
-import type { MemberState } from '../state/member-state.ts';
+import { readsOtherStore } from '../state/store-folders.ts';
 import { becomesMasterOnStart } from '../state/transitions.ts';
 import { isConfiguredMaster, roleModeOf } from '../../cluster/cluster-server.ts';
-
-type BrokerCheck = (
-  broker: SiteMember & MemberState & { readonly group: string },
-  step: StepContext,
-  member: SiteMember,
-) => StepOrderMistake | false;
-
-/** Creates a rule that applies when a stopped broker is started. */
-const rule = (id: string, about: string, check: BrokerCheck, consequences?: readonly string[]): OrderRule => ({
-  id,
-  about,
-  consequences,
-  check(member, step) {
-    const { group } = member;
-    if (group === null || step.state.runs(member)) return null;
-    return check({ ...member, ...step.state.of(member), group }, step, member) || null;
-  },
-});
 
 const alignment = (state: PlannedState, group: string) =>
   state.initialOf(state.group(group).master).target.release === 'old'
     ? t`Before the first broker stops, add "forbid writes: master", "freeze: master" and "wait: aligned".`
     : t`Before the first broker stops, add "forbid writes: master", "wait: not written" and "wait: aligned".`;
-
-function foldersOf({ labels, storeFolder, settings: given }: SiteMember, settings: Settings): string[] {
-  const store = labels.store ?? storeFolder ?? '';
-  const root = String(settings.storePathRootDir ?? (given?.storePathRootDir === undefined ? store : '~/store')).trim();
-  return [root, ...storePaths(root, settings).commitLog!.split(',')].map((folder) =>
-    path.join(fillPlaceholders(folder, { store }), '.'),
-  );
-}
-
-const listsNameServer = ({ namesrvAddr = '' }: Settings) => String(namesrvAddr).trim() !== '';
 
 /** Whether a broker's controllerAddr has the address of any controller. */
 function listsController({ controllerAddr = '' }: Settings, { site }: PlannedState): boolean {
@@ -62,7 +32,7 @@ function listsController({ controllerAddr = '' }: Settings, { site }: PlannedSta
 }
 
 export const brokerStartRules: readonly OrderRule[] = [
-  rule(
+  brokerStartRule(
     'mode-needs-release',
     'A 4.x broker starts with enableControllerMode.',
     ({ name, settings, target }) =>
@@ -72,7 +42,7 @@ export const brokerStartRules: readonly OrderRule[] = [
         remedy: t`Add "upgrade" before this step.`,
       },
   ),
-  rule(
+  brokerStartRule(
     'two-modes',
     'A broker starts with both DLedger mode and controller mode.',
     ({ name, settings }) =>
@@ -82,7 +52,7 @@ export const brokerStartRules: readonly OrderRule[] = [
         remedy: t`Unset enableDLegerCommitLog before this step.`,
       },
   ),
-  rule(
+  brokerStartRule(
     'dledger-store',
     'A broker leaves DLedger mode with its DLedger log.',
     ({ name, settings, store }, { number }, member) =>
@@ -93,7 +63,7 @@ export const brokerStartRules: readonly OrderRule[] = [
         proof: { condition: 'no DLedger data', members: [member], step: number },
       },
   ),
-  rule(
+  brokerStartRule(
     'mixed-modes',
     'A broker starts while another replica runs in another mode.',
     ({ name, group, settings }, { state }) => {
@@ -106,7 +76,7 @@ export const brokerStartRules: readonly OrderRule[] = [
       );
     },
   ),
-  rule(
+  brokerStartRule(
     'two-masters',
     'Two brokers with fixed roles run as masters of one group.',
     ({ name, group, settings }, { state, members }, member) => {
@@ -126,7 +96,7 @@ export const brokerStartRules: readonly OrderRule[] = [
       );
     },
   ),
-  rule(
+  brokerStartRule(
     'slave-without-id',
     'A broker with a fixed role starts as SLAVE with an id below 1.',
     ({ name, settings }) =>
@@ -137,7 +107,7 @@ export const brokerStartRules: readonly OrderRule[] = [
         remedy: t`Set enableControllerMode before they start, or keep brokerRole and brokerId.`,
       },
   ),
-  rule(
+  brokerStartRule(
     'no-controller',
     'A broker starts in controller mode, and cannot reach a controller leader.',
     ({ name, settings }, { state, members }) => {
@@ -164,18 +134,8 @@ export const brokerStartRules: readonly OrderRule[] = [
       };
     },
   },
-  rule(
-    'stale-epochs',
-    'A broker starts with its epochs, although the controllers have lost or deleted the record of its group.',
-    ({ name, group, settings, hasEpochs }, { state }) =>
-      hasEpochs &&
-      roleModeOf(settings) === 'elected' &&
-      !state.group(group).isRecorded && {
-        harm: t`The controllers no longer know ${group}, so they count its epochs from 1 again. ${name} still has the old ones, and can truncate its log.`,
-        remedy: t`Keep the controllers' stores. If they must start afresh, add "set leftovers aside: replicas" before this step.`,
-      },
-  ),
-  rule(
+  ...storeStartRules,
+  brokerStartRule(
     'renamed-group',
     'A broker starts with its store under another brokerName.',
     ({ name, group, settings, store }) =>
@@ -185,17 +145,7 @@ export const brokerStartRules: readonly OrderRule[] = [
         remedy: t`Keep brokerName.`,
       },
   ),
-  rule(
-    'no-nameserver',
-    'A broker starts without the NameServers that it had.',
-    ({ name, settings }, { state }, member) =>
-      !listsNameServer(settings) &&
-      listsNameServer(state.initialOf(member).settings) && {
-        harm: t`${name} registers with no NameServer, so clients cannot find it.`,
-        remedy: t`Keep namesrvAddr.`,
-      },
-  ),
-  rule(
+  brokerStartRule(
     'empty-master',
     'A broker becomes master with an empty store, although another replica has the log.',
     ({ name, group, store }, { state, number }, member) => {
@@ -213,7 +163,7 @@ export const brokerStartRules: readonly OrderRule[] = [
       );
     },
   ),
-  rule(
+  brokerStartRule(
     'slave-first',
     "A replica becomes master although its log may be shorter than the old master's.",
     ({ name, group }, { state, number }, member) => {
@@ -233,35 +183,46 @@ export const brokerStartRules: readonly OrderRule[] = [
       );
     },
   ),
-  rule(
+  brokerStartRule(
+    'unconfirmed-master',
+    'A group returns to fixed roles, and no step has shown that its master has the whole log.',
+    ({ name, group, needsEpochs }, { state }, member) =>
+      needsEpochs &&
+      state.modeOf(member) === 'fixed' &&
+      becomesMasterOnStart(member, state) &&
+      state.site.replicas(group).length > 1 &&
+      !state.isCompared(group) && {
+        harm: t`${name} becomes the fixed master of ${group}, but another replica may have been master since. The messages that ${name} lacks are lost, and a slave with a longer log stops replicating.`,
+        remedy: t`Before the first broker stops, add "forbid writes: replicas", "wait: caught up" and "elect: master".`,
+      },
+  ),
+  brokerStartRule(
     'moved-store',
     'A master starts with another folder for its store or commit log.',
-    ({ name, group, settings, store }, { state }, member) => {
+    ({ name, group, store }, { state }, member) => {
       const isMaster = becomesMasterOnStart(member, state) || state.group(group).master === member;
-      const before = foldersOf(member, state.initialOf(member).settings);
-      const now = foldersOf(member, settings);
       return (
         isMaster &&
         store !== 'empty' &&
-        before.some((folder) => !now.includes(folder)) && {
+        readsOtherStore(member, state) && {
           harm: t`${name} starts as master on another folder, to which no step has moved its store. It loses its messages and consumer offsets.`,
           remedy: t`Keep storePathRootDir and storePathCommitLog.`,
         }
       );
     },
   ),
-  rule(
+  brokerStartRule(
     'no-topics',
     'A broker becomes master without the topics of its group.',
-    ({ name, hasTopics }, { state, number }, member) =>
+    ({ name, group, hasTopics }, { state, number }, member) =>
       !hasTopics &&
-      becomesMasterOnStart(member, state) && {
+      (becomesMasterOnStart(member, state) || (state.group(group).master === member && !member.joins)) && {
         harm: t`${name} becomes master without your topics and consumer groups.`,
         remedy: t`Keep or copy config/topics.json and config/subscriptionGroup.json.`,
         proof: { condition: 'topics known', members: [member], step: number },
       },
   ),
-  rule(
+  brokerStartRule(
     'slave-behind',
     "A slave enters controller mode although its log may be shorter than its master's.",
     ({ name, group, target, behindSince }, { state }) => {
@@ -275,7 +236,7 @@ export const brokerStartRules: readonly OrderRule[] = [
       );
     },
   ),
-  rule(
+  brokerStartRule(
     'asynchronous',
     'The master of a synchronous group starts without the settings that make it wait for a slave.',
     ({ name, settings, target }, { state }, member) => {

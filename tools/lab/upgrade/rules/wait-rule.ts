@@ -61,6 +61,8 @@ function obstacleOn(member: SiteMember, condition: Condition, state: PlannedStat
     return { reason: t`${member.name} is running`, remedy: t`Stop ${member.name} before this step.` };
   if (condition === 'no learner' && isSettingTrue(state.of(member).settings.asyncLearner))
     return { reason: t`${member.name} has asyncLearner=true`, remedy: t`Start a replica that is no learner first.` };
+  if (condition === 'in the SyncStateSet' && member.group !== null && state.isLearner(member))
+    return { reason: t`${member.name} has asyncLearner=true`, remedy: t`Wait for "caught up" instead.` };
   if (needingProcess.has(condition) && !state.runs(member))
     return { reason: t`${member.name} is not running`, remedy: t`Start ${member.name} before this step.` };
   if ((condition === 'led' || needingControllers.has(condition)) && !state.canElect)

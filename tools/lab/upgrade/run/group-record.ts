@@ -16,12 +16,15 @@ export async function isTaskNeeded(
   return (await until('the controllers have a leader', poll, (answer) => answer !== null, deadline))!;
 }
 
-export async function electBroker(site: Site, member: SiteMember): Promise<void> {
+/** Makes a broker the master. Returns false if it is the master already. */
+export async function electBroker(site: Site, member: SiteMember): Promise<boolean> {
   const record = await site.cluster.observer.record(member.group!);
+  if (record?.masterAddress === member.address) return false;
   const inSync = record?.inSyncReplicas.find(({ brokerAddress }) => brokerAddress === member.address);
   if (inSync === undefined)
     throw new ConditionFailure(`${member.name} is not in the SyncStateSet, so it cannot be elected.`, { isLate: true });
   await site.cluster.operator.electMaster({ ...groupIn(site, member), brokerId: inSync.brokerId });
+  return true;
 }
 
 export async function forgetGroup(site: Site, member: SiteMember, deadline: Deadline): Promise<void> {

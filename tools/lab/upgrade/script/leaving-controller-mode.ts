@@ -11,10 +11,12 @@ import type { Condition } from '../conditions/condition.ts';
 import type { StepContexts } from '../instructions/delivered-settings.ts';
 import type { InstructionContext } from '../instructions/instruction-context.ts';
 import { type Instruction, type InstructionPart, textPart } from '../instructions/instruction.ts';
+import { fillInstructionTemplate } from '../instructions/instruction-template.ts';
 import { renameLeftoversInstruction } from '../instructions/leftover-commands.ts';
 import { liveUpdateInstruction } from '../instructions/write-permission.ts';
 import { firstBrokerId, type RollbackTask, type ScriptRollback } from './rollback-task.ts';
 import { type SiteMember } from '../site.ts';
+import { verbs } from '../verbs/verbs.ts';
 import type { Effects } from '../effects.ts';
 import { isConfiguredMaster, roleModeOf } from '../../cluster/cluster-server.ts';
 
@@ -138,12 +140,7 @@ function restoreOldMasterTasks(group: Group): RollbackTask[] {
       action: { verb: 'elect', of: null },
       members: [master],
       before: ['in the SyncStateSet'],
-      hand: [
-        instruction(context, [
-          textPart(elect),
-          recordChangeCommand(context, 'electMaster', '-b', String(firstBrokerId)),
-        ]),
-      ],
+      hand: [instruction(context, [textPart(elect), electionOfFirstBroker(context)])],
     },
     {
       ...common,
@@ -163,7 +160,6 @@ function restoreOldMasterTasks(group: Group): RollbackTask[] {
 function cleanup({ name, master, replicas, contexts }: Group): RollbackTask[] {
   const context = contexts.get(master)!;
   const common = { place: 'after', master, before: [], after: [] } as const;
-  const forget = t`The controllers would otherwise elect only the old broker ids. If they answer that the group is still alive, although all its brokers have left controller mode, add -l.`;
   return [
     {
       ...common,
@@ -171,11 +167,7 @@ function cleanup({ name, master, replicas, contexts }: Group): RollbackTask[] {
       onlyIf: null,
       action: { verb: 'set leftovers aside', of: null },
       members: replicas,
-      hand: replicas.map((replica) => {
-        const replicaContext = contexts.get(replica)!;
-        const text = t`${replicaContext.values.name} must be running outside controller mode. Rename its epoch file and broker id, with which another upgrade could erase its commit log:`;
-        return instruction(replicaContext, [textPart(text), ...renameLeftoversInstruction(replica)]);
-      }),
+      hand: replicas.map((replica) => instruction(contexts.get(replica)!, renameLeftoversInstruction(replica))),
     },
     {
       ...common,
@@ -184,7 +176,7 @@ function cleanup({ name, master, replicas, contexts }: Group): RollbackTask[] {
       action: { verb: 'forget group', of: null },
       members: [master],
       after: ['group unknown'],
-      hand: [instruction(context, [textPart(forget), recordChangeCommand(context, 'cleanBrokerMetadata')])],
+      hand: [fillInstructionTemplate(verbs['forget group'].instruction(null, 'broker'), context)],
     },
   ];
 }
@@ -201,12 +193,7 @@ function syncStateSet(context: InstructionContext): InstructionPart {
   return query(context, 'getSyncStateSet', '-a', context.values.controller!, '-b', context.values.group!);
 }
 
-/** An `mqadmin` command that changes the controllers' record of the group. */
-function recordChangeCommand(
-  { operations, values, isUpgraded }: InstructionContext,
-  name: string,
-  ...args: string[]
-): InstructionPart {
+function electionOfFirstBroker({ operations, values, isUpgraded }: InstructionContext): InstructionPart {
   const group = ['-a', values.controller!, '-c', values.cluster!, '-bn', values.group!];
-  return operations.mqadmin([name, ...group, ...args], isUpgraded);
+  return operations.mqadmin(['electMaster', ...group, '-b', String(firstBrokerId)], isUpgraded);
 }

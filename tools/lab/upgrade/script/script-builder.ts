@@ -18,6 +18,7 @@ import { applyKeyChanges, keyChanges } from '../instructions/key-changes.ts';
 import { type PlaceholderValues, displayValuesOf, placeholderValuesOf } from '../instructions/placeholders.ts';
 import { markPreparableChanges } from '../instructions/prepared-files.ts';
 import { deferSharedSettingsRollback } from '../instructions/shared-rollback.ts';
+import { expandAction, expandRestore } from './expanded-actions.ts';
 import { withRollbackTasks } from './leaving-controller-mode.ts';
 import type { PlanStep } from '../plan.ts';
 import { type PlannedState, permitsWrites } from '../state/planned-state.ts';
@@ -25,6 +26,7 @@ import { rollbackPreconditions } from './rollback-conditions.ts';
 import { endOfPlanRules } from '../rules/end-rules.ts';
 import { type PlanRuleViolation, withoutConsequences, firstRuleViolation } from '../rules/order-rule.ts';
 import type { PlanWarning } from '../rules/warning.ts';
+import { isElection } from '../rules/successor-rules.ts';
 import { uncheckedStartRule } from '../rules/process-rules.ts';
 import { endlessWaitRule } from '../rules/wait-rule.ts';
 import type { InitialMasters, ScriptStep } from './script-step.ts';
@@ -35,6 +37,7 @@ import type { InstructionParts } from '../verbs/verb.ts';
 import type { StepContext } from '../state/step-context.ts';
 import { instructionTemplateOfStep, verbs, effectsOf } from '../verbs/verbs.ts';
 import type { Effects } from '../effects.ts';
+import { missingRegistration } from '../state/registrations.ts';
 import { applyEffects } from '../state/transitions.ts';
 import { withErrorLocation } from '../format/written-steps.ts';
 import { planInvariants, brokenInvariants } from '../rules/invariants.ts';
@@ -82,10 +85,10 @@ export class ScriptBuilder {
     const masters = this.#masters;
     const eligible = selected.filter((member) => appliesTo(member, step, state));
     withErrorLocation(step.place, () => {
-      const upgraded = effectsOf(step.do).release === 'from' ? eligible.find(({ runs }) => runs === 'to') : undefined;
+      const upgraded = effectsOf(step.do).release === 'from' ? eligible.find(lacksEarlierFiles) : undefined;
       if (upgraded !== undefined)
         throw new SetupError(
-          `${upgraded.name} already runs the new release, and your files do not show how it ran the old one. Use the rollback in the runbook that upgraded it.`,
+          `${upgraded.name} already runs the new release, and your files do not show how it ran the old one. Pass its earlier files with --back-to, or use the rollback in the runbook that upgraded it.`,
         );
       const restores = effectsOf(step.do).files === 'restores' && step.hand === undefined;
       for (const { action, members } of (restores ? expandRestore : expandAction)(step.do, eligible, state)) {
@@ -105,11 +108,12 @@ export class ScriptBuilder {
         };
         state.step = number;
         for (const group of touched) state.passTime(group, number);
-        const before = [
-          ...new Set([...this.#inherited, ...(step.before ?? verbs[action.verb].before?.(context) ?? [])]),
-        ];
+        const required = step.before ?? attainable(verbs[action.verb].before?.(context), context);
+        const before = [...new Set([...this.#inherited, ...required])];
         this.#inherited = isOmitted ? before : [];
-        if (!isOmitted) this.#append(this.#entryOf(run, { ...step, before }, action, context));
+        // The instruction of `restore` reverses a step's changes, but the steps that it is expanded into go forward.
+        const written = { ...step, before, ...(restores && { do: action }) };
+        if (!isOmitted) this.#append(this.#entryOf(run, written, action, context));
       }
     });
   }
@@ -188,7 +192,7 @@ export class ScriptBuilder {
     const wanted = written.after?.filter(
       (condition) => condition !== 'acknowledged' || !isDrained || effects.writes !== undefined,
     );
-    const after = wanted ?? verb.after?.(context) ?? [];
+    const after = wanted ?? attainable(verb.after?.(context), context);
     this.#breaches.push(...brokenInvariants(held, context), ...firstRuleViolation([endlessWaitRule(after)], context));
     for (const condition of after) state.learn(condition, members, touched);
     const sends = new Map(touched.map((name) => [name, state.sendsTo(name)]));
@@ -259,7 +263,9 @@ export class ScriptBuilder {
     assertRunbookMqadminWorks(effects, first!, context.state, this.#upgraded.has(first!));
     return {
       action,
-      after: rollback?.after ?? verbs[action.verb].after?.({ ...context, of: action.of, effects, isUndo: true }) ?? [],
+      after:
+        rollback?.after ??
+        attainable(verbs[action.verb].after?.({ ...context, of: action.of, effects, isUndo: true }), context),
       template: (role: Role) =>
         (rollback?.hand === undefined && hand) || instructionTemplateOfStep({ do: action, hand: rollback?.hand }, role),
     };
@@ -275,6 +281,7 @@ export class ScriptBuilder {
     applyEffects(member, context);
     const master = masters.get(member.replaces ?? member.group ?? '');
     return {
+      member,
       effects,
       changes,
       state: { isSwitched: state.of(member).isSwitched, isWholeGroup: !isRolling },
@@ -303,8 +310,7 @@ function assertLocal({ setKeys, adminArguments }: Effects, site: Site, values: (
  * such a master waits for.
  */
 function pausesWrites(group: string, { effects, members, state }: StepContext): boolean {
-  if (effects.record === 'elects' || effects.fault === 'injects' || effects.adminArguments?.[0] === 'electMaster')
-    return true;
+  if (isElection(effects) || effects.fault === 'injects') return true;
   const { master } = state.group(group);
   if (effects.process !== 'stops' || state.modeOf(master) === 'fixed') return false;
   return members.includes(master) || isSettingTrue(state.of(master).process?.settings.allAckInSyncStateSet);
@@ -321,6 +327,15 @@ function consumerRestart({ effects, members, masters }: StepContext): string[] {
     : [];
 }
 
+/** Leaves `online` out of a verb's conditions while a NameServer runs that a broker of the step's groups does not list yet. */
+function attainable(conditions: readonly Condition[] | undefined, { groups, state }: StepContext): Condition[] {
+  const brokers = () => groups.flatMap((group) => state.site.replicas(group));
+  return (conditions ?? []).filter((condition) => condition !== 'online' || !missingRegistration(brokers(), state));
+}
+
+const lacksEarlierFiles = ({ runs, earlierSettings }: SiteMember): boolean =>
+  runs === 'to' && earlierSettings === undefined;
+
 function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boolean {
   const { onlyOn, onlyWith, isShipped } = step;
   // A built-in plan must not open a group that the user keeps read-only.
@@ -330,64 +345,6 @@ function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boo
   const settings = member.settings ?? member.prepared.config;
   const isSet = (key: string) => !/^\s*(false)?\s*$/i.test(String(settings[key] ?? ''));
   return (onlyOn === undefined || state.seriesOf(member) === onlyOn) && (onlyWith?.some(isSet) ?? true);
-}
-
-/**
- * Expands an action into steps: none if it has no members, and for `keep synchronous` and `configure` one per distinct
- * set of missing settings. A NameServer that embeds a standalone controller also gets that controller's settings.
- */
-function expandAction(
-  action: PlanAction,
-  members: readonly SiteMember[],
-  state: PlannedState,
-): { readonly action: PlanAction; readonly members: readonly SiteMember[] }[] {
-  if (members.length === 0) return [];
-  const verb = verbs[action.verb];
-  if (verb.isForBrokers && members.some(({ group }) => group === null))
-    throw new SetupError(`"${action.verb}" applies only to brokers.`);
-  if (verb.effects.waits === 'for time') return [{ action, members: members.slice(0, 1) }];
-  const { setKeys } = effectsOf(action);
-  if (isSettingTrue(setKeys?.enableControllerInNamesrv)) {
-    const bySettings = Map.groupBy(members, (member) => member.incomingControllerSettings);
-    return Array.from(bySettings, ([incoming, same]) => ({
-      action: { verb: 'set', of: { ...incoming, ...setKeys } },
-      members: same,
-    }));
-  }
-  if (verb.missingSettings === undefined) return [{ action, members }];
-  const missing = members
-    .map((member) => ({
-      member,
-      settings: verb.missingSettings!(member, action.of, state),
-    }))
-    .filter(({ settings }) => Object.keys(settings).length > 0);
-  return [...Map.groupBy(missing, ({ settings }) => JSON.stringify(settings)).values()].map((same) => ({
-    action: { verb: 'set', of: same[0]!.settings },
-    members: same.map(({ member }) => member),
-  }));
-}
-
-/** Expands a `restore` into the steps that remove the keys that a server did not have at first, and set the others. */
-function expandRestore(
-  action: PlanAction,
-  members: readonly SiteMember[],
-  state: PlannedState,
-): ReturnType<typeof expandAction> {
-  const keys = action.of as readonly string[];
-  const actionsOf = (member: SiteMember): PlanAction[] => {
-    const { settings } = state.initialOf(member);
-    const { removed = [], kept = [] } = Object.groupBy(keys, (key) => (key in settings ? 'kept' : 'removed'));
-    const values = Object.fromEntries(kept.map((key) => [key, settings[key]!]));
-    return [
-      ...(removed.length === 0 ? [] : [{ verb: 'unset', of: removed } as const]),
-      ...(kept.length === 0 ? [] : [{ verb: 'set', of: values } as const]),
-    ];
-  };
-  const needed = members.flatMap((member) => actionsOf(member).map((its) => ({ action: its, member })));
-  return Array.from(Map.groupBy(needed, (entry) => JSON.stringify(entry.action)).values(), (same) => ({
-    action: same[0]!.action,
-    members: same.map(({ member }) => member),
-  }));
 }
 
 /** Shows a shared edit only once, since several servers of a step can be defined by the same lines of a file. */

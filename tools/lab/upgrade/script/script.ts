@@ -7,6 +7,7 @@ import { ScriptBuilder } from './script-builder.ts';
 import type { InitialMasters, ScriptStep } from './script-step.ts';
 import { selectedSiteMembers, type StageRun, stageRunsOf } from './selection.ts';
 import { hostsController, type Site, type SiteMember } from '../site.ts';
+import { configuredBrokerRole } from './synchronous-replication.ts';
 import type { Effects } from '../effects.ts';
 import { effectsOf } from '../verbs/verbs.ts';
 
@@ -15,7 +16,8 @@ export type { InitialMasters, ScriptStep } from './script-step.ts';
 /** Masters of all groups that run before the upgrade, and the leading controller. Throws while a group has none. */
 export async function findInitialMasters(site: Site): Promise<InitialMasters> {
   const groups = site.groups(false);
-  const masters = await Promise.all(groups.map(async (group) => [group, await site.masterOf(group)] as const));
+  const masterOf = async (group: string) => site.configuredMaster(group) ?? (await site.servingMaster(group));
+  const masters = await Promise.all(groups.map(async (group) => [group, await masterOf(group)] as const));
   return Object.assign(new Map(masters), { leader: await site.leadingController() });
 }
 
@@ -122,10 +124,8 @@ export function expectedMasters(site: Site): InitialMasters {
   return new Map(
     site.groups(false).map((group) => {
       const replicas = site.replicas(group).filter(({ joins }) => !joins);
-      const configured = replicas.find(({ prepared: { config } }) =>
-        String(config.brokerRole ?? 'ASYNC_MASTER').endsWith('_MASTER'),
-      );
-      return [group, configured ?? replicas[0]!] as const;
+      const hinted = replicas.find(({ prepared }) => configuredBrokerRole(prepared.config).endsWith('_MASTER'));
+      return [group, site.configuredMaster(group) ?? hinted ?? replicas[0]!] as const;
     }),
   );
 }

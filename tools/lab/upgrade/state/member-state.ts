@@ -1,6 +1,7 @@
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../targets/target.ts';
 import type { SiteMember } from '../site.ts';
+import type { StoreContents } from './store-contents.ts';
 
 export interface SettingsAndTarget {
   readonly settings: Settings;
@@ -11,22 +12,17 @@ export interface SettingsAndTarget {
  * The planned state of one server at one point of a plan. `settings` and `target` are those that it will use at its
  * next start.
  */
-export interface MemberState extends SettingsAndTarget {
+export interface MemberState extends SettingsAndTarget, StoreContents {
   /** The settings and target that the running process uses. Null while it is stopped. */
   readonly process: SettingsAndTarget | null;
-  /** True if a step has switched the member to the new release. */
+  /** True if a step has switched the member to the new release, or an earlier upgrade has and the plan may undo that. */
   readonly isSwitched: boolean;
-  readonly store: 'plain' | 'dledger' | 'empty';
-  readonly hasTopics: boolean;
-  readonly hasBackup: boolean;
-  /** True if a broker's epochs, or a controller's data, are in the format of releases up to 5.1.0. */
-  readonly hasOldRecords: boolean;
-  /** True if the broker has an epoch file. */
-  readonly hasEpochs: boolean;
-  /** True if the controller has the records of the broker groups in the folder that it reads. */
-  readonly hasRecords: boolean;
-  /** True if a step has shown that this replica's commit log contains everything in the master's. */
-  readonly isAligned: boolean;
+  /** The number of the step that backed up the store; null if there is no backup. */
+  readonly backedUpAt: number | null;
+  /** True if a step has removed or replaced the log since the last start, and the new one may be shorter. */
+  readonly hasLostLog: boolean;
+  /** True if the replica started without queues, and no step has shown that it has its log and its queues. */
+  readonly isRefilling: boolean;
   /** True if a step has checked the process since its last start. */
   readonly isChecked: boolean;
   /** True if a fault of the rehearsal has killed the process. The runbook has no command that does this. */

@@ -5,8 +5,9 @@ import type { Condition } from '../conditions/condition.ts';
 import { initialSide, type UpgradePlan } from '../plan.ts';
 import type { InitialMasters, GroupSendResponse } from '../script/script-step.ts';
 import { type Site, type SiteMember, hostsController } from '../site.ts';
-import { replicasNeeded, configuredBrokerRole } from '../script/synchronous-replication.ts';
+import { replicasNeeded, configuredBrokerRole, waitsForSlave } from '../script/synchronous-replication.ts';
 import type { MemberState, SettingsAndTarget } from './member-state.ts';
+import { emptyStore, type StoreContents } from './store-contents.ts';
 import { StateHistory } from './state-history.ts';
 import { isConfiguredMaster, roleModeOf } from '../../cluster/cluster-server.ts';
 
@@ -15,6 +16,8 @@ export interface GroupState {
   readonly master: SiteMember;
   /** True if the controllers have a record of the group. Without one, they elect the first broker that starts. */
   readonly isRecorded: boolean;
+  /** True if the group's log is the one from before the plan, which can have many files. */
+  readonly hasOldLog: boolean;
   /** True if the NameServers list no writable queue of the group, regardless of the brokers' permissions. */
   readonly isUnrouted: boolean;
   /** True if the master is down, and producers were still sending to it when it stopped. */
@@ -30,6 +33,8 @@ export interface GroupState {
   readonly lastAppend: number;
   readonly lastBacklog: number;
   readonly lastServed: number;
+  /** The number of the last step that gave the master a topic or a consumer group. */
+  readonly lastTableChange: number;
 }
 
 /**
@@ -42,6 +47,10 @@ export class PlannedState {
   /** The number of the step that the next changes belong to. */
   step = 0;
   readonly history = new StateHistory();
+  /** The topics that steps have created or changed. */
+  readonly topics = new Set<string>();
+  /** For each topic or consumer group that steps have deleted, the slaves that may still have it. */
+  readonly undeleted = new Map<string, readonly SiteMember[]>();
   readonly #groups = new Map<string, GroupState>();
 
   constructor(plan: UpgradePlan, site: Site, masters: InitialMasters) {
@@ -52,18 +61,18 @@ export class PlannedState {
       return {
         ...setup,
         process: joins ? null : setup,
-        isSwitched: false,
-        store: joins ? 'empty' : mode === 'dledger' ? 'dledger' : 'plain',
-        hasTopics: !joins,
-        hasBackup: false,
+        isSwitched: member.earlierSettings !== undefined && site.from.name !== site.to.name,
+        ...emptyStore,
+        ...(!joins && storeInUse(member, setup)),
+        backedUpAt: null,
+        hasLostLog: false,
+        isRefilling: false,
         hasOldRecords: (mode === 'elected' || hostsController(member)) && usesOldControllerFormat(setup.target),
-        hasEpochs: mode === 'elected' && !joins,
         hasRecords:
           member.controllerAddress !== null &&
           site.withControllerAddress.some(
             (other) => !other.joins && other.controllerAddress === member.controllerAddress,
           ),
-        isAligned: false,
         isChecked: true,
         isKilled: false,
         isRetired: false,
@@ -75,11 +84,15 @@ export class PlannedState {
     this.site = site;
     for (const member of site.members) this.history.record(0, member, initial(member));
     for (const name of [...site.groups(false), ...site.groups(true)]) {
-      const master = masters.get(name) ?? site.replicas(name)[0]!;
+      const named = masters.get(name) ?? site.replicas(name)[0]!;
+      // The files of a group that goes back do not show whom the controllers have elected, so assume a failover.
+      const successor = site.replicas(name).find((other) => other !== named && other.earlierSettings !== undefined);
+      const master = successor ?? named;
       const isRecorded = !master.joins && this.modeOf(master) === 'elected';
       this.#groups.set(name, {
         master,
         isRecorded,
+        hasOldLog: !master.joins,
         isUnrouted: false,
         isInterrupted: false,
         lastToStop: null,
@@ -87,6 +100,7 @@ export class PlannedState {
         lastAppend: 0,
         lastBacklog: 0,
         lastServed: 0,
+        lastTableChange: 0,
       });
     }
   }
@@ -141,12 +155,16 @@ export class PlannedState {
     for (const member of [...members, ...checked])
       if (!this.of(member).isChecked) this.change(member, { isChecked: true });
     if (condition === 'in the SyncStateSet') for (const member of members) this.change(member, { isInSync: true });
+    if (condition === 'queues built') for (const member of members) this.change(member, { isRefilling: false });
     for (const name of groups) {
       const compared =
         condition === 'aligned' ? this.site.replicas(name) : condition === 'caught up' ? this.running(name) : [];
       // Under traffic, a slave that has caught up is behind again at once.
       const isAligned = condition === 'aligned' || !this.isOpen(name);
-      for (const replica of compared) this.change(replica, { isAligned, isInSync: true });
+      for (const replica of compared) {
+        const isRefilling = this.of(replica).isRefilling && this.modeOf(replica) === 'elected';
+        this.change(replica, { isAligned, isInSync: true, isRefilling });
+      }
       if (!this.isOpen(name)) this.changeGroup(name, { shown: [...this.group(name).shown, condition] });
     }
   }
@@ -223,7 +241,22 @@ export class PlannedState {
 
   /** Whether controllers would elect this running replica. */
   isElectable(member: SiteMember): boolean {
-    return this.of(member).isInSync && !isSettingTrue(this.#setupOf(member).settings.asyncLearner);
+    return this.of(member).isInSync && !this.isLearner(member);
+  }
+
+  isLearner(member: SiteMember): boolean {
+    return isSettingTrue(this.#setupOf(member).settings.asyncLearner);
+  }
+
+  /** Whether the group's master waits for a slave before it acknowledges a message. */
+  isSynchronous(group: string): boolean {
+    const { settings, target } = this.#setupOf(this.group(group).master);
+    return waitsForSlave(settings, target);
+  }
+
+  /** Whether a step has compared the replicas' logs since the group last accepted writes. */
+  isCompared(group: string): boolean {
+    return this.group(group).shown.some((condition) => condition === 'aligned' || condition === 'caught up');
   }
 
   hasMaster(group: string): boolean {
@@ -299,6 +332,20 @@ export class PlannedState {
   #setupOf(member: SiteMember): SettingsAndTarget {
     return this.of(member).process ?? this.of(member);
   }
+}
+
+/** The facts about a store that hold once a server has started on it. */
+export function storeInUse(member: SiteMember, { settings, target }: SettingsAndTarget): Partial<StoreContents> {
+  const mode = roleModeOf(settings);
+  return {
+    store: mode === 'dledger' ? 'dledger' : 'plain',
+    logOf: member,
+    needsEpochs: mode === 'elected' && !usesOldControllerFormat(target),
+    hasQueues: true,
+    hasTopics: true,
+    ...(mode === 'elected' && { epochsOf: member }),
+    ...(mode === 'elected' && !usesOldControllerFormat(target) && { identity: member }),
+  };
 }
 
 export const usesOldControllerFormat = ({ rocketmq }: Target) => rocketmq !== null && lt(rocketmq, '5.1.1');

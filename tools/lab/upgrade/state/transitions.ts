@@ -1,7 +1,8 @@
 // How the effects of a step change the planned state. No other code changes a process, a file or a store in it.
 import { isSettingTrue } from '../../../base/input/settings-file.ts';
-import { resolvePlannedAdminCall, routeUndoSubcommands } from '../commands/planned-call.ts';
-import type { PlannedState } from './planned-state.ts';
+import { applyAdminCommand } from './admin-transitions.ts';
+import { readsOtherStore } from './store-folders.ts';
+import { type PlannedState, storeInUse } from './planned-state.ts';
 import { type SiteMember, hostsController } from '../site.ts';
 import type { StepContext } from './step-context.ts';
 import { configuredBrokerRole } from '../script/synchronous-replication.ts';
@@ -26,6 +27,8 @@ export function applyEffects(member: SiteMember, step: StepContext): void {
   if (effects.record === 'deletes') state.changeGroup(member.group!, { isRecorded: false });
   if (effects.store !== undefined) applyStoreEffects(member, step);
   if (adminArguments !== undefined) applyAdminCommand(adminArguments, member, step);
+  // A command of the operator's own may be the one that deletes on the slaves what mqadmin leaves there.
+  if (effects.command === 'shell') state.undeleted.clear();
   if (hasProducers !== undefined) state.hasProducers = hasProducers;
 }
 
@@ -35,7 +38,7 @@ export function becomesMasterOnStart(member: SiteMember, state: PlannedState): b
   if (state.modeOf(member) !== 'elected')
     return isConfiguredMaster(state.of(member).settings) && !state.hasMaster(group);
   const electsUnclean = state.site.withControllerAddress.some((controller) =>
-    isSettingTrue(state.of(controller).settings.enableElectUncleanMaster),
+    isSettingTrue((state.of(controller).process ?? state.of(controller)).settings.enableElectUncleanMaster),
   );
   return !state.group(group).isRecorded || (electsUnclean && !state.hasMaster(group));
 }
@@ -67,13 +70,14 @@ function start(member: SiteMember, { state, effects }: StepContext): void {
   if (state.isController(member) && readsOtherFolder(member, state)) state.change(member, { hasRecords: false });
   if (group !== null && becomesMasterOnStart(member, state)) {
     if (mode === 'elected' && !state.group(group).isRecorded) beginFirstEpoch(member, state);
-    state.changeGroup(group, { master: member, isRecorded: mode === 'elected' });
+    state.changeGroup(group, { master: member, isRecorded: mode === 'elected' || state.group(group).isRecorded });
     if (mode === 'elected')
       for (const controller of state.runningControllers) state.change(controller, { hasRecords: true });
   }
   const isMaster = group !== null && state.group(group).master === member;
   // A master that registers again restores its routes, with its own permissions.
   if (isMaster) state.changeGroup(group, { isUnrouted: false, isInterrupted: false });
+  if (isMaster && state.of(member).store === 'empty') state.changeGroup(group, { hasOldLog: false });
   state.change(member, {
     process: { settings, target },
     isChecked: effects.fault === 'ends',
@@ -81,11 +85,25 @@ function start(member: SiteMember, { state, effects }: StepContext): void {
     isRetired: false,
     isInSync: isMaster,
     behindSince: null,
-    hasTopics: true,
-    hasEpochs: state.of(member).hasEpochs || mode === 'elected',
-    store: mode === 'dledger' ? 'dledger' : 'plain',
+    hasLostLog: false,
+    ...(group !== null && !isMaster && refillOf(member, state)),
+    ...(mode !== 'elected' && { hasStaleEpochs: state.of(member).epochsOf !== null }),
+    ...storeInUse(member, { settings, target }),
   });
   if (state.isController(member)) replicateRecords(state);
+}
+
+/** What a slave lacks if it starts without its log or its queues, while its master has a log from before the plan. */
+function refillOf(slave: SiteMember, state: PlannedState): Partial<MemberState> {
+  const { store, hasQueues, lacksOldLog, isRefilling } = state.of(slave);
+  const group = slave.group!;
+  if (!state.group(group).hasOldLog) return {};
+  const isEmpty = store === 'empty' || readsOtherStore(slave, state);
+  return {
+    // A DLedger leader sends a follower its whole log.
+    lacksOldLog: lacksOldLog || (isEmpty && state.modeOf(slave) !== 'dledger'),
+    isRefilling: isRefilling || isEmpty || !hasQueues,
+  };
 }
 
 /** Whether a controller's first start after a change looks for its data in another folder than before the upgrade. */
@@ -122,27 +140,11 @@ function replicateRecords(state: PlannedState): void {
  * log, so this applies to any replica with a shorter log.
  */
 function beginFirstEpoch(master: SiteMember, state: PlannedState): void {
+  for (const replica of state.site.replicas(master.group!))
+    state.change(replica, { needsEpochs: false, hasStaleEpochs: state.of(replica).epochsOf !== null });
   if (state.of(master).store === 'empty') return;
   const { lastAppend } = state.group(master.group!);
   for (const replica of state.site.replicas(master.group!))
     if (replica !== master && !state.isAligned(replica) && state.of(replica).store === 'plain')
       state.change(replica, { behindSince: lastAppend });
-}
-
-function applyAdminCommand(args: readonly string[], member: SiteMember, step: StepContext): void {
-  const { state } = step;
-  const { command, options, updated } = resolvePlannedAdminCall(args, member, step);
-  // Producers still find a group through any NameServer that the command leaves out.
-  const isEverywhere = state.site.namesrvs.every(
-    ({ address }) => options.get('n')?.split(';').includes(address) ?? true,
-  );
-  if (command.name in routeUndoSubcommands && isEverywhere)
-    state.changeGroup(options.get('b')!, { isUnrouted: command.name === 'wipeWritePerm' });
-  if (command.name === 'cleanBrokerMetadata' && !options.has('b') && state.site.replicas(options.get('bn')!).length > 0)
-    state.changeGroup(options.get('bn')!, { isRecorded: false });
-  for (const broker of updated) {
-    const setting = { [options.get('k')!]: options.get('v')! };
-    state.changeLive(broker, setting);
-    state.change(broker, { settings: { ...state.of(broker).settings, ...setting } });
-  }
 }

@@ -13,6 +13,8 @@ import { absentKeyDefaults } from '../run/initial-state.ts';
 import { alwaysWritableTopic } from '../instructions/write-permission.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
+import { commandRules } from '../rules/command-rules.ts';
+import { laggingElectionRule, learnerElectionRule, successorRules } from '../rules/successor-rules.ts';
 import { adminTargetStoppedRule } from '../rules/process-rules.ts';
 import type { SiteMember } from '../site.ts';
 import {
@@ -75,6 +77,12 @@ const queries: Readonly<Partial<Record<Condition, TemplatePart>>> = {
 const queriesFor = (condition: Condition) =>
   [queries[condition] ?? waits[condition] ?? []].flat().filter((part) => typeof part !== 'string');
 
+/** The known issues whose workaround the operator must read before a command. */
+const issuesOfCommands: Readonly<Record<string, string>> = {
+  deleteTopic: 'deleted-topic-stays-on-slaves',
+  deleteSubGroup: 'deleted-offsets-stay-on-slaves',
+};
+
 export const commandVerbs: VerbDefinitions<'wait' | 'check' | 'pause' | 'mqadmin' | 'run'> = {
   wait: {
     about: 'Waits until a condition holds.',
@@ -119,11 +127,10 @@ export const commandVerbs: VerbDefinitions<'wait' | 'check' | 'pause' | 'mqadmin
     instruction: (args) => {
       const words = ['mqadmin', ...args, ...(parseAdminCall(args)!.options.has('n') ? [] : ['-n', '{namesrvs}'])];
       if (isQuerySubcommand(args[0]!)) return [{ read: words }];
-      if (parseAdminCall(args)!.command.name !== 'deleteTopic') return [{ run: words }];
-      const { title, avoid } = knownIssues().find(({ id }) => id === 'deleted-topic-stays-on-slaves')!;
-      return [title, avoid!.text, { run: words }];
+      const issue = knownIssues().find(({ id }) => id === issuesOfCommands[parseAdminCall(args)!.command.name]);
+      return [...(issue === undefined ? [] : [issue.title, issue.avoid!.text]), { run: words }];
     },
-    rules: [adminTargetStoppedRule],
+    rules: [adminTargetStoppedRule, ...commandRules, learnerElectionRule, ...successorRules, laggingElectionRule],
     after: (step) => {
       const { command, options } = parseAdminCall(step.of)!;
       if (!(command.name in routeUndoSubcommands) && options.get('k') !== 'brokerPermission') return [];

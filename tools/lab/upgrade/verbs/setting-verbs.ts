@@ -1,4 +1,5 @@
 import type { InstructionParts, VerbDefinition, VerbDefinitions } from './verb.ts';
+import type { VerbArguments } from '../action.ts';
 import type { StepContext } from '../state/step-context.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { maskedSettingValue } from '../../../base/secrets.ts';
@@ -59,7 +60,8 @@ export const settingVerbs: VerbDefinitions<'set' | 'unset' | 'keep synchronous' 
     instruction: change,
   },
   restore: {
-    about: 'Gives keys the values that they had before the first step.',
+    about:
+      'Gives keys, or `all` of them, the values that they had before the first step, or have in the files of `--back-to`.',
     example: '{ restore: [brokerRole], on: replicas }',
     title: () => t`Revert the configuration of`,
     effects: { files: 'restores' },
@@ -97,8 +99,16 @@ function setKeys(member: SiteMember, { of, site, masters }: ActionContext<'set'>
   return `${name}: ${shown.join(' ')}`;
 }
 
-function restoreKeys(member: SiteMember, { of: keys, originally }: ActionContext<'restore'>): string {
+/** The keys that `restore` gives their wanted values. `all` leaves the permission alone, so that a closed group stays closed. */
+export function keysToRestore(of: VerbArguments['restore'], present: Settings, wanted: Settings): readonly string[] {
+  if (of !== 'all') return of;
+  const differs = (key: string) => String(present[key]).trim() !== String(wanted[key]).trim();
+  return Object.keys({ ...present, ...wanted }).filter((key) => key !== 'brokerPermission' && differs(key));
+}
+
+function restoreKeys(member: SiteMember, { of, originally }: ActionContext<'restore'>): string {
   const { name, prepared } = member;
+  const keys = keysToRestore(of, prepared.config, originally.get(member)!);
   const restored = Object.entries(originally.get(member)!).filter(([key]) => keys.includes(key));
   prepared.reconfigure({ config: { ...without(prepared.config, keys), ...Object.fromEntries(restored) } });
   return `${name}: restored ${keys.join(', ')}`;

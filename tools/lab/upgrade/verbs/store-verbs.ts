@@ -11,7 +11,10 @@ import {
   discardedGroup,
   storeInUseRule,
   unreadMessagesRule,
-  epochsInUseRule,
+  emptyMajorityRule,
+  lastWholeLogRule,
+  runningEpochsRule,
+  seededOverLogRule,
   lostConsumerOffsetsRule,
 } from '../rules/store-rules.ts';
 import type { SiteMember } from '../site.ts';
@@ -37,9 +40,11 @@ const onBroker = (role: Role, text: string) => (role === 'broker' ? [text] : [])
 const whenStopped = (): Condition[] => ['stopped'];
 const emptied: PlanAction = { verb: 'clear', of: { except: [] } };
 const restored = ({ members, state }: StepContext): PlanAction | null =>
-  members.every((member) => state.of(member).hasBackup) ? { verb: 'copy', of: { from: 'kept' } } : null;
+  members.every((member) => state.of(member).backedUpAt !== null) ? { verb: 'copy', of: { from: 'kept' } } : null;
 const deletedMessages = (step: StepContext) =>
   discardedGroup(step) !== undefined && restored(step) === null ? t`The group's messages are deleted.` : undefined;
+
+const removalRules = [storeInUseRule, unreadMessagesRule, lastWholeLogRule, emptyMajorityRule, lostConsumerOffsetsRule];
 
 type StoreVerb =
   'keep' | 'clear' | 'delete' | 'copy' | 'seed' | 'convert' | 'unconvert' | 'set backup aside' | 'set leftovers aside';
@@ -84,7 +89,7 @@ export const storeVerbs: VerbDefinitions<StoreVerb> = {
       ...(except.length === 0 ? [] : [t`Keep ${except.join(', ')}.`]),
     ],
     before: whenStopped,
-    rules: [storeInUseRule, unreadMessagesRule, epochsInUseRule, lostConsumerOffsetsRule],
+    rules: removalRules,
     undo: restored,
     noReturn: deletedMessages,
   },
@@ -99,7 +104,7 @@ export const storeVerbs: VerbDefinitions<StoreVerb> = {
     run: async (member, { of }) => `${member.name}: ${await deleteStoreFiles(member, of)} files removed`,
     instruction: (files) => [t`Delete ${files.join(', ')} in {store}.`],
     before: whenStopped,
-    rules: [storeInUseRule, unreadMessagesRule, epochsInUseRule, lostConsumerOffsetsRule],
+    rules: removalRules,
     undo: restored,
     noReturn: deletedMessages,
   },
@@ -114,7 +119,7 @@ export const storeVerbs: VerbDefinitions<StoreVerb> = {
     manualSeconds: [30, 300],
     run: async (member, context) => `${member.name}: ${await copyToStore(member, context)} files copied`,
     instruction: copyInstruction,
-    rules: [storeInUseRule, copySourceRule],
+    rules: [storeInUseRule, copySourceRule, unreadMessagesRule],
     after: ({ of, groups, state }) =>
       applicableConditions({
         aligned:
@@ -144,7 +149,7 @@ export const storeVerbs: VerbDefinitions<StoreVerb> = {
       'If find lists an existing commit log, check the host and delete nothing. If rsync reports an error or vanished files, or the master has changed, remove the copy and repeat this step. A broker never replicates a gap in its log.',
     ],
     before: () => ['master elected'],
-    rules: [storeInUseRule],
+    rules: [storeInUseRule, seededOverLogRule],
     undo: () => ({
       verb: 'clear',
       of: { except: ['brokerIdentity'] },
@@ -228,6 +233,7 @@ export const storeVerbs: VerbDefinitions<StoreVerb> = {
     effects: { store: 'renames epochs' },
     run: async (member) => `${member.name}: ${await setLeftoversAside(member)} files set aside`,
     instruction: () => ['Rename {epochFile}, its .bak file, and brokerIdentity in {store}.'],
+    rules: [runningEpochsRule],
   },
 };
 

@@ -1,3 +1,4 @@
+import { splitRegistrationRule } from '../rules/command-rules.ts';
 import { frozenTimersRule, notRunningRule } from '../rules/process-rules.ts';
 import { type SiteMember, type Site, isRunning } from '../site.ts';
 import { configuredBrokerRole } from '../script/synchronous-replication.ts';
@@ -31,8 +32,7 @@ export const writeVerbs: VerbDefinitions<'forbid writes' | 'allow writes' | 'sus
         'Producers stop sending to {group} within 30 s, when they refresh their routes.',
       ],
       before: (step) => applicableConditions({ online: areGroupsServed(step) }),
-      rules: [notRunningRule],
-
+      rules: [notRunningRule, splitRegistrationRule],
       after: untilForbidden,
       undo: () => ({ verb: 'allow writes', of: null }),
     },
@@ -65,7 +65,7 @@ export const writeVerbs: VerbDefinitions<'forbid writes' | 'allow writes' | 'sus
       isForBrokers: true,
       run: (member, { site }) => changeLive(member, 'brokerPermission', '4', site),
       instruction: () => [{ use: 'back up conf' }, 'Forbid writes to {name}:', forbid, { use: 'restore conf' }],
-      rules: [notRunningRule],
+      rules: [notRunningRule, splitRegistrationRule],
       after: untilForbidden,
       undo: () => ({ verb: 'allow writes', of: null }),
     },

@@ -5,6 +5,7 @@ import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { settingsOfConfFile, type UpgradeInput } from '../site/server.ts';
+import { isElectedBroker } from '../site/present-releases.ts';
 import { rollbackLimitText } from './goal-text.ts';
 import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 
@@ -41,6 +42,10 @@ export function alternativesAdvice(upgrade: UpgradeInput, planFor: PlanFor): str
 function wayBack({ servers, from, to }: UpgradeInput, planFor: PlanFor): string[] {
   const plan = planFor({ servers, from: to, to: from });
   const said = 'An older release is not guaranteed to read data that a newer one has written.';
+  if (servers.some(isElectedBroker) && lt(to.rocketmq!, controllersSince))
+    return [
+      `${said} To return groups to fixed roles, name the releases as for the upgrade, and pass the brokers' earlier files: --from ${to.name} --to ${from.name} --back-to FOLDER.`,
+    ];
   if (plan === null) return [`${said} To be able to roll back, back up the stores before an upgrade.`];
   return [
     `${said} To downgrade, roll back the upgrade: with --from ${to.name} --to ${from.name}, the runbook shows how to undo each step. Rollback: ${rollbackLimitText(plan)}`,

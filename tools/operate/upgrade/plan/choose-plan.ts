@@ -8,11 +8,14 @@ import {
   type UpgradePlan,
   demonstratesHarm,
   readPlanForCluster,
+  readOptionPlan,
+  goesBack,
 } from '../../../lab/upgrade/plan-file.ts';
 import { type PlanFit, planFitOf, closestPlanFit, pluralRoleNames, planScopeOf } from './fit.ts';
 import { type UpgradeInput, settingsOfConfFile } from '../site/server.ts';
 import { goalText, otherPlansText } from './goal-text.ts';
 import { alternativesAdvice } from './alternatives.ts';
+import { isAddedNamesrv } from './changed-namesrvs.ts';
 import { nameableServersOf } from './nameable-servers.ts';
 import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
 import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
@@ -21,6 +24,7 @@ import { roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 export interface PlanRequest {
   readonly plan?: string | undefined;
   readonly goal?: string | undefined;
+  readonly backTo?: readonly string[] | undefined;
 }
 
 export interface ChosenPlan {
@@ -60,7 +64,8 @@ function harmlessPlans(): readonly UpgradePlan[] {
  * Returns the named plan, or else the recommended plan of the named goal or of the only goal that fits. A harmful plan
  * is chosen only by name. Throws `SetupError` that lists the goals to choose from or explains why no plan fits.
  */
-export function choosePlan({ plan: name, goal }: PlanRequest, upgrade: UpgradeInput): ChosenPlan {
+export function choosePlan({ plan: name, goal, backTo }: PlanRequest, upgrade: UpgradeInput): ChosenPlan {
+  if (backTo !== undefined) return { plan: rollbackPlanOf({ plan: name, goal }, upgrade), why: [] };
   if (name !== undefined) {
     if (goal !== undefined) throw new SetupError('--plan and --goal cannot be used together.');
     const { plan, reason, isDone } = planFitOf(readPlanForCluster(name, givenClusterOf(upgrade)), upgrade);
@@ -71,6 +76,7 @@ export function choosePlan({ plan: name, goal }: PlanRequest, upgrade: UpgradeIn
       );
     return { plan, why: [] };
   }
+  if (goal === undefined && upgrade.servers.some(isAddedNamesrv)) return { plan: namesrvPlanOf(upgrade), why: [] };
   const { fits, goals, open, ready } = goalsFor(upgrade);
   if (goal !== undefined) return ofGoal(goal, goals, upgrade);
   const [only] = ready;
@@ -83,6 +89,32 @@ export function choosePlan({ plan: name, goal }: PlanRequest, upgrade: UpgradeIn
     throw new SetupError(`What do you want to rehearse? Add one of these goals to the command:\n\n${goalsText(open)}`);
   if (open.length === 0) throwIfDone(fits.filter(({ plan }) => upgradedRoles(plan).has('broker')));
   throw new SetupError(noPlanText(upgrade, fits, open));
+}
+
+function rollbackPlanOf({ plan: name, goal }: PlanRequest, upgrade: UpgradeInput): UpgradePlan {
+  if (goal !== undefined) throw new SetupError('--back-to and --goal cannot be used together.');
+  const written =
+    name === undefined ? readOptionPlan('back-to-fixed-roles') : readPlanForCluster(name, givenClusterOf(upgrade));
+  if (upgrade.groups!.length === 0) throw new NothingToDo(written);
+  if (!goesBack(written) && upgrade.from.name !== upgrade.to.name)
+    throw new SetupError(
+      `The plan "${name}" has no step "downgrade", so it does not return to the files of --back-to.`,
+    );
+  return fitted(written, upgrade);
+}
+
+function namesrvPlanOf(upgrade: UpgradeInput): UpgradePlan {
+  if (upgrade.from.name !== upgrade.to.name)
+    throw new SetupError(
+      `Add the NameServer in a window of its own, with ${upgrade.from.name} for both --from and --to, or write a plan for both changes (docs/plans.md).`,
+    );
+  return fitted(readOptionPlan('add-nameserver', givenClusterOf(upgrade)), upgrade);
+}
+
+function fitted(written: UpgradePlan, upgrade: UpgradeInput): UpgradePlan {
+  const { plan, reason } = planFitOf(written, upgrade);
+  if (reason !== null) throw new SetupError(`The plan "${written.name}" does not fit: ${reason}`);
+  return plan;
 }
 
 type Goal = readonly [name: string, plans: readonly PlanFit[]];
@@ -118,7 +150,8 @@ function ofGoal(name: string, goals: ReadonlyMap<string, readonly PlanFit[]>, up
   if (plans === undefined) {
     const near = findClosestWord(name, [...goals.keys()]);
     const hint = near === undefined ? '' : ` Did you mean ${near}?`;
-    throw new SetupError(`There is no goal "${name}".${hint} Goals: ${[...goals.keys()].sort().join(', ')}.`);
+    const back = /back|fixed|downgrade/.test(name) ? ' To plan a rollback, use --back-to.' : '';
+    throw new SetupError(`There is no goal "${name}".${hint} Goals: ${[...goals.keys()].sort().join(', ')}.${back}`);
   }
   if (!plans.some(fitsNow)) throwIfDone(plans);
   if (!plans.some(fitsNow))
@@ -189,8 +222,9 @@ function reasonsText(fits: readonly PlanFit[]): string {
     .join('\n');
 }
 
-function givenClusterOf({ servers }: UpgradeInput): UserClusterSummary {
-  const brokers = servers.filter(({ role, joins }) => role === 'broker' && !joins);
+function givenClusterOf({ servers, groups }: UpgradeInput): UserClusterSummary {
+  const running = servers.filter(({ role, joins }) => role === 'broker' && !joins);
+  const brokers = running.filter(({ group }) => groups?.includes(group!) ?? true);
   const controllers = servers.filter(({ controllerAddress }) => controllerAddress !== null);
   return {
     roles: new Map(brokers.map(({ group, file }) => [group!, roleModeOf(settingsOfConfFile(file))])),

@@ -81,7 +81,7 @@ test('a retired group must be drained, and a NameServer must remain', async () =
   const draining = [closing, 'wait: nothing pending', 'wait: drained'];
   assert.deepEqual(await rulesBrokenBy(...draining, 'retire: group broker-b'), []);
   assert.deepEqual(await rulesBrokenBy(...draining, 'stop: group broker-b'), ['left-stopped']);
-  assert.deepEqual(await rulesBrokenBy(closing, 'retire: group broker-b'), ['left-stopped']);
+  assert.deepEqual(await rulesBrokenBy(closing, 'retire: group broker-b'), ['unread-messages']);
   assert.deepEqual(await rulesBrokenBy('retire: mq1-namesrv'), []);
   assert.deepEqual(await rulesBrokenBy('retire: NameServers'), ['last-nameserver']);
 });

@@ -7,6 +7,7 @@ import { parseAddress } from '../../../model/deployment/host.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { hostOf } from '../site/joining.ts';
 import { type DeployedServer, settingsOfConfFile } from '../site/server.ts';
+import { namesrvsOfStep } from './step-namesrvs.ts';
 
 export const embedsController = (file: ConfFile): boolean =>
   isSettingTrue(settingsOfConfFile(file).enableControllerInNamesrv);
@@ -34,14 +35,18 @@ export function namesrvsOfNewControllers(servers: readonly DeployedServer[]): Ma
   return new Map(servers.filter(isToBeEmbedded).map((controller) => [controller, namesrvOf(controller)]));
 }
 
-const startsNamesrv = (stage: PlanStage, { do: action, on }: PlanStep): boolean =>
-  effectsOf(action).process === 'starts' && /NameServers?$/.test(on === 'it' ? stage.for : on);
+const namesrvsStartedBy = (stage: PlanStage, step: PlanStep, servers: readonly DeployedServer[]): DeployedServer[] =>
+  effectsOf(step.do).process === 'starts' ? namesrvsOfStep(stage, step, servers) : [];
 
 export function whyControllersCannotBeEmbedded(plan: UpgradePlan, servers: readonly DeployedServer[]): string | null {
-  const controller = servers.find(isToBeEmbedded);
-  if (controller === undefined) return null;
-  const restarts = plan.stages.some((stage) => stage.steps.some((step) => startsNamesrv(stage, step)));
-  return restarts && plan.start.controller === 'joins'
+  const started = plan.stages.flatMap((stage) =>
+    stage.steps.flatMap((step) => namesrvsStartedBy(stage, step, servers)),
+  );
+  const [controller] =
+    [...namesrvsOfNewControllers(servers)].find(
+      ([, namesrv]) => plan.start.controller !== 'joins' || !started.includes(namesrv),
+    ) ?? [];
+  return controller === undefined
     ? null
     : `it does not both add controllers and restart the NameServers, but ${controller.file.path} embeds a new controller in one.`;
 }
@@ -50,7 +55,7 @@ export function whyControllersCannotBeEmbedded(plan: UpgradePlan, servers: reado
 export function addEmbeddingStep(plan: UpgradePlan, servers: readonly DeployedServer[]): UpgradePlan {
   if (!servers.some(isToBeEmbedded)) return plan;
   const withStep = (stage: PlanStage, step: PlanStep): PlanStep[] => {
-    if (!startsNamesrv(stage, step)) return [step];
+    if (namesrvsStartedBy(stage, step, servers).length === 0) return [step];
     const { on, names, place } = step;
     const embed = { verb: 'set', of: { enableControllerInNamesrv: true } } as const;
     return [{ do: embed, on, names, place, onlyToEmbed: true }, step];

@@ -7,7 +7,7 @@ import type { DeployedServer } from '../site/server.ts';
 export function nameableServersOf(servers: readonly DeployedServer[]): NameableServer[] {
   const embedding = servers.filter(({ role, controllerAddress }) => role === 'namesrv' && controllerAddress !== null);
   const kindOf = (server: DeployedServer): StepSelector => {
-    if (server.role === 'namesrv') return 'NameServers';
+    if (server.role === 'namesrv') return server.joins ? 'joining NameServers' : 'NameServers';
     if (server.role === 'broker') return server.joins ? 'joining brokers' : 'replicas';
     if (embedding.some((namesrv) => addedStandaloneController(namesrv, servers) === server)) return 'its controller';
     return server.joins ? 'joining controllers' : 'controllers';

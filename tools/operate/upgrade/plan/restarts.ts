@@ -29,6 +29,7 @@ const rolesOfStage: Readonly<Record<StageSelector, readonly Role[]>> = {
 const rolesOfStep: Readonly<Partial<Record<StepSelector, readonly Role[]>>> = {
   everything: ['namesrv', 'controller', 'broker'],
   NameServers: ['namesrv'],
+  'joining NameServers': ['namesrv'],
   controllers: ['controller', 'namesrv'],
   'joining controllers': ['controller'],
 };

@@ -18,12 +18,22 @@ export function stepsOnMember(script: readonly ScriptStep[], member: SiteMember)
 }
 
 export function isUpgraded(script: readonly ScriptStep[], member: SiteMember): boolean {
-  return stepsOnMember(script, member).some(({ states }) => states.after(member).isSwitched);
+  return stepsOnMember(script, member).some(({ effects }) => effects.release === 'to');
+}
+
+/** Whether the member's host has the new release's programs, from this plan or from the upgrade that it undoes. */
+export function hasNewRelease(script: readonly ScriptStep[], member: SiteMember): boolean {
+  return member.earlierSettings !== undefined || isUpgraded(script, member);
 }
 
 /** Like `isUpgraded`, but false if a later step downgrades the member. */
 export function endsUpgraded(script: readonly ScriptStep[], member: SiteMember): boolean {
-  return stepsOnMember(script, member).at(-1)?.states.after(member).isSwitched ?? false;
+  return isUpgraded(script, member) && script.at(-1)!.states.after(member).isSwitched;
+}
+
+/** Whether the plan undoes an earlier upgrade of the member. */
+export function endsDowngraded(script: readonly ScriptStep[], member: SiteMember): boolean {
+  return script[0]?.states.before(member).isSwitched === true && !script.at(-1)!.states.after(member).isSwitched;
 }
 
 /** Whether a member runs after the last step. */

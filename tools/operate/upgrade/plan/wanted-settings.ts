@@ -6,6 +6,7 @@ import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages
 import { goesBack, type PlanStage, type PlanStep, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { perReplicaKeys, copySettingsForScenario } from '../../../lab/user-cluster/scenario-copy.ts';
 import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
+import { isAtLeastRelease } from '../../../lab/upgrade/script/release-ranges.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { issuesOfLaterReleases } from '../../doctor/releases/compared-releases.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
@@ -51,7 +52,7 @@ export function addConfigureSteps(plan: UpgradePlan, upgrade: UpgradeInput, chos
     });
     return { ...stage, steps };
   };
-  const stages = plan.stages.map(withSteps);
+  const stages = plan.stages.map(withSteps).map((stage) => withWholeRecovery(stage, upgrade));
   const early = Object.fromEntries(Object.entries(others).filter(([key]) => !Object.hasOwn(chosen, key)));
   const sharesImage = upgrade.servers.some(({ role, container }) => role === 'broker' && (container?.count ?? 1) > 1);
   const first = stages.findIndex((stage) => /^each (slave|master)$/.test(stage.for));
@@ -68,6 +69,19 @@ export function addConfigureSteps(plan: UpgradePlan, upgrade: UpgradeInput, chos
     rollback: { hand: ['Skip this if the rollback has already restarted {name}.', { use: 'undo' }] },
   };
   return { ...plan, stages: stages.toSpliced(first, 0, { title: 'Configure', for: 'each group', steps: [step] }) };
+}
+
+/** From 5.4.0 on, a seeded replica builds its queues from only the last files of its log, unless it is told otherwise. */
+function withWholeRecovery(stage: PlanStage, { to }: UpgradeInput): PlanStage {
+  const chosen = { commitLogRecoverMaxNum: 1_000_000 };
+  const isSet = stage.steps.some((step) => effectsOf(step.do).setKeys?.commitLogRecoverMaxNum !== undefined);
+  if (isSet || !isAtLeastRelease('5.4.0', to)) return stage;
+  const withSetting = (step: PlanStep): PlanStep[] => {
+    if (effectsOf(step.do).store !== 'seeds') return [step];
+    const { on, names, groups, place, avoids } = step;
+    return [step, { do: { verb: 'configure', of: { recommended: {}, chosen } }, on, names, groups, place, avoids }];
+  };
+  return { ...stage, steps: stage.steps.flatMap(withSetting) };
 }
 
 /**

@@ -16,6 +16,13 @@ export function editBetween(file: string, before: string, after: string): FileEd
   return lines.length === 0 ? [] : [{ kind: 'edit', file, lines }];
 }
 
+export function reversedEdits(edits: readonly FileEdit[]): FileEdit[] {
+  return edits.map((edit) => ({
+    ...edit,
+    lines: edit.lines.map(({ line, before, after }) => ({ line, before: after, after: before! })),
+  }));
+}
+
 export function newFileEdit(file: string, lines: readonly string[]): FileEdit {
   return { kind: 'edit', file, lines: lines.map((after, i) => ({ line: i + 1, before: null, after })) };
 }

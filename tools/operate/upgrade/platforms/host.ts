@@ -4,6 +4,7 @@ import { command, type CommandPart, manualWorkPart, textPart } from '../../../la
 import { type HostServer, operationsWithoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { isPathWithin } from '../../../model/deployment/place-on-machine.ts';
 import {
+  homeOf,
   type Installation,
   installationOf,
   type HostLaunch,
@@ -91,19 +92,40 @@ export function unknownPlatform(server: DeployedServer, context: PlatformContext
   };
 }
 
-export function hostPlatform(server: DeployedServer, launch: HostLaunch, context: PlatformContext): HostPlatform {
+/** A server's start files and installation on each release. `moved` is null if no edit of the files switches it. */
+interface ReleaseSwitch {
+  readonly launch: HostLaunch;
+  readonly old: Installation;
+  readonly moved: HostLaunch | null;
+  readonly newHome: string | null;
+}
+
+function releaseSwitchOf(server: DeployedServer, given: HostLaunch, context: PlatformContext): ReleaseSwitch {
+  const present = installationOf(given);
+  const { home } = present;
+  const earlierHome = server.earlier === undefined ? null : homeOf(server.earlier);
+  if (home !== null && earlierHome !== null) {
+    const back = withNewReleaseFolder(given, home, earlierHome);
+    if (back === null) return { launch: given, old: { ...present, home: earlierHome }, moved: null, newHome: home };
+    return { launch: back, old: installationOf(back), moved: given, newHome: home };
+  }
+  if (home === null || context.joins || server.runs === 'to')
+    return { launch: given, old: present, moved: null, newHome: home };
+  const newHome = context.newHome ?? newReleaseFolder(home, context.to);
+  return { launch: given, old: present, moved: withNewReleaseFolder(given, home, newHome), newHome };
+}
+
+export function hostPlatform(server: DeployedServer, given: HostLaunch, context: PlatformContext): HostPlatform {
   const host = server.machine!;
+  const { launch, old, moved, newHome } = releaseSwitchOf(server, given, context);
   const { start } = launch;
-  const old = installationOf(launch);
-  const stays = context.joins || server.runs === 'to';
-  const newHome = old.home === null || stays ? old.home : (context.newHome ?? newReleaseFolder(old.home, context.to));
-  const moved = old.home === null || stays ? null : withNewReleaseFolder(launch, old.home, newHome!);
   const next = moved === null ? old : installationOf(moved);
   const sharers = moved === null ? [] : serversSharingEnvironmentFile(launch, moved, onHost(context.servers, host));
   const inUnit = sharers.length === 0 ? null : withHomeInUnit(launch, moved!, newHome!);
-  const edits =
-    (inUnit ?? moved?.files)?.flatMap(({ path: file, text }, i) => editBetween(file, launch.files[i]!.text, text)) ??
-    null;
+  // A file that other servers read must keep the new release for them, so the operator decides how to go back.
+  const isShared = server.earlier !== undefined && sharers.length > 0;
+  const switched = isShared ? undefined : (inUnit ?? moved?.files);
+  const edits = switched?.flatMap(({ path: file, text }, i) => editBetween(file, launch.files[i]!.text, text)) ?? null;
   const cleanup = () => [
     textPart(
       t`Each unit now names its own release. Once all of them run the new one, update the file that they share:`,
@@ -116,7 +138,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
   const javaHome = old.variables.get('JAVA_HOME') ?? '$';
   const files = launch.files.map((file) => file.path).join(', ');
   const inUse =
-    homes === null || context.joins
+    homes === null || context.joins || server.runs === 'to'
       ? []
       : usedPaths(server, next).filter((usedPath) => isPathWithin(usedPath, homes.old));
   return {
@@ -146,8 +168,11 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
           t`If ${file} contains the path of a release, for example in ROCKETMQ_HOME, change it to the ${translated(release)} release.`,
         ),
       ),
-      ...(confMoves && release === 'new'
-        ? [textPart(t`Its configuration moves with the release:`), command(host, ['cp', '-p', old.conf, next.conf])]
+      ...(confMoves && (release === 'new' || server.earlier !== undefined)
+        ? [
+            textPart(t`Its configuration moves with the release:`),
+            command(host, ['cp', '-p', ...(release === 'new' ? [old.conf, next.conf] : [next.conf, old.conf])]),
+          ]
         : []),
     ],
     mqadmin: (args, isUpgraded) => mqadminIn(host, home(isUpgraded), /[$`]/.test(javaHome) ? null : javaHome, args),
@@ -156,6 +181,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
     tasks: (isUpgraded) => [
       ...(isUpgraded || context.joins ? [installReleaseTask(server, newHome, context)] : []),
       ...(isUpgraded && !context.joins ? copyConfFolderTasks(server, homes, onHost(context.servers, host)) : []),
+      ...(server.earlier === undefined || old.home === newHome ? [] : [oldReleaseCheck(host, old.home!)]),
       ...(isUpgraded && inUnit !== null ? [{ kind: 'cleanup', parts: cleanup() } as const] : []),
       ...(context.joins
         ? [
@@ -200,6 +226,11 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
       moved !== null,
     userHome: old.userHome,
   };
+}
+
+function oldReleaseCheck(host: string, home: string): PlatformTask {
+  const check = command(host, ['ls', `${home}/bin/mqbroker`], { readOnly: true });
+  return { kind: 'verify', parts: [textPart(t`Check that the old release is still in ${home}:`), check] };
 }
 
 /** The data folders and the configuration of a server, where its files give absolute paths. */

@@ -129,6 +129,12 @@ export function startFolderOf({ file }: DeployedServer, launch: HostLaunch): str
     : null;
 }
 
+/** The installation folder that a server's start files name; null if they name none. */
+export function homeOf(server: DeployedServer): string | null {
+  const launch = launchOf(server);
+  return launch && installationOf(launch).home;
+}
+
 export function newReleaseFolder(old: string, { rocketmq }: Target): string {
   const release = rocketmq ?? 'new';
   const named = path.posix.join(old, '..', path.posix.basename(old).replace(/\d+\.\d+\.\d+/, release));

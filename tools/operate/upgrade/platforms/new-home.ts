@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { installationOf, launchOf } from './launch.ts';
+import { homeOf } from './launch.ts';
 
 /** Returns the folder that `--new-home` names. Throws `SetupError` if the runbook could not use it. */
 export function parseNewHome(folder: string | undefined, servers: readonly DeployedServer[]): string | undefined {
@@ -15,9 +15,4 @@ export function parseNewHome(folder: string | undefined, servers: readonly Deplo
   if (servers.some((server) => !server.joins && server.runs !== 'to' && homeOf(server) === home))
     throw new SetupError(`--new-home ${folder}: that is the old release's folder, which a rollback needs.`);
   return home;
-}
-
-function homeOf(server: DeployedServer): string | null {
-  const launch = launchOf(server);
-  return launch && installationOf(launch).home;
 }

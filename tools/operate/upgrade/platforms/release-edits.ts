@@ -17,7 +17,7 @@ import { maskSecrets } from '../../../base/secrets.ts';
 import { isApacheImage, isApacheImageOrMirror, releaseOfImage } from '../../../model/deployment/platforms/image.ts';
 import { workloadImage, newImageOf } from './images.ts';
 import { describeNewBuild } from './build-text.ts';
-import { editPartsFor } from './file-edits.ts';
+import { editPartsFor, reversedEdits } from './file-edits.ts';
 import { dataPathsOf } from '../../../model/deployment/data-paths.ts';
 
 export interface ContainerReleaseSwitch {
@@ -34,10 +34,20 @@ export interface ContainerReleaseSwitch {
   readonly sharing: readonly DeployedServer[];
 }
 
-export function planContainerReleaseSwitch(
-  server: DeployedServer,
-  { from, to, servers }: PlatformContext,
-): ContainerReleaseSwitch {
+export function planContainerReleaseSwitch(server: DeployedServer, context: PlatformContext): ContainerReleaseSwitch {
+  if (server.earlier === undefined) return switchToOtherImage(server, context);
+  const newImage = workloadImage(server.earlier.container!.workload);
+  const back = switchToOtherImage({ ...server, newImage }, { ...context, to: context.from });
+  return {
+    image: workloadImage(server.container!.workload),
+    edits: back.edits && reversedEdits(back.edits),
+    questions: [],
+    switchTo: (release) => back.switchTo(release === 'old' ? 'new' : 'old'),
+    sharing: back.sharing,
+  };
+}
+
+function switchToOtherImage(server: DeployedServer, { from, to, servers }: PlatformContext): ContainerReleaseSwitch {
   const { workload } = server.container!;
   const old = workloadImage(workload);
   const place = workload.imageAt ?? workload;

@@ -36,9 +36,12 @@ import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
 import { resolveNamedTargets, resolveTargets } from '../../../lab/targets/resolve-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
+import { withFinalNamesrvs } from '../plan/changed-namesrvs.ts';
 import { parseGroupOption } from '../plan/difference.ts';
 import { addEmbeddingStep, embedsController } from '../plan/embedded-controllers.ts';
 import { parseNewHome } from '../platforms/new-home.ts';
+import { withEarlierServers } from '../site/earlier-servers.ts';
+import { noAddedServers } from '../site/joining.ts';
 import { withPresentReleases } from '../site/present-releases.ts';
 import { withNewImages } from '../platforms/images.ts';
 import { releaseQuestionsOf } from './notes/release-questions.ts';
@@ -53,6 +56,7 @@ export interface RehearseArguments {
   readonly from?: string;
   readonly to?: string;
   readonly group?: string[];
+  readonly backTo?: string[];
   readonly newHome?: string;
   readonly namesrv?: string[];
   readonly controller?: string[];
@@ -187,12 +191,16 @@ export async function resolveRequest(
     readAsOneCluster(read, () => serversOf(deployment, joining, namesrvs.addresses, base, read.leftOut)),
     new Map((options.image ?? []).map((text) => assigned('--image', text))),
   );
-  const servers = withPresentReleases(found, from, to);
-  const upgrade = { servers, from, to, groups: options.group && parseGroupOption(options.group, servers) };
+  const groups = options.group && parseGroupOption(options.group, found);
+  const present = { servers: withPresentReleases(found, from, to), from, to, groups };
+  const upgrade =
+    options.backTo === undefined ? present : withEarlierServers(present, earlierServersOf(options, found, base));
+  const { servers } = upgrade;
   const { plan: written, why } = (namedTo === undefined ? chooseWithoutNewRelease : choosePlanFrom)(options, upgrade);
   const chosen = Object.fromEntries((options.configure ?? []).map((text) => assigned('--configure', text)));
   const isAccepted = (issue: string) => acceptances.some(({ finding }) => finding === upgradeFindingPrefix + issue);
-  const plan = addEmbeddingStep(addConfigureSteps(withAcceptedIssues(written, isAccepted), upgrade, chosen), servers);
+  const configured = addConfigureSteps(withAcceptedIssues(written, isAccepted), upgrade, chosen);
+  const plan = addEmbeddingStep(withFinalNamesrvs(configured, servers), servers);
   const ownServer = ownServerNoticeOf(from, to, argv);
   if (!options.dryRun && ownServer !== null) assertRunnableOnOwnServer(running, plan, ownServer.command);
   const overrides = Object.fromEntries((options.set ?? []).map((text) => assigned('--set', text)));
@@ -284,12 +292,29 @@ const readFiles: typeof readDeployment = (request) => {
   }
 };
 
+/** Reads the servers of `--back-to`. Throws `SetupError`. */
+function earlierServersOf(
+  { backTo = [], from, to, hostsByFolder }: RehearseArguments,
+  present: readonly DeployedServer[],
+  base: string,
+): DeployedServer[] {
+  if (from === undefined || (to === undefined && !from.startsWith('reference')))
+    throw new SetupError(
+      '--back-to needs the releases of the upgrade that it undoes, such as --from 4.9.7 --to 5.5.1.',
+    );
+  const { deployment } = readDeployment({ base, paths: backTo, hostsByFolder });
+  throwIfAnyUnparsable(deployment.files.map(({ facts }) => facts));
+  const hasNamesrvs = deployment.brokers.every((broker) => broker.text('namesrvAddr') !== '');
+  const namesrvs = present.filter(({ role }) => role === 'namesrv').map(({ address }) => address);
+  return serversOf(deployment, noAddedServers, hasNamesrvs ? [] : namesrvs, base);
+}
+
 function namedInputs(
   paths: readonly string[],
-  { namesrv, controller, broker, add, store, accept, from, to }: RehearseArguments,
+  { namesrv, controller, broker, add, backTo, store, accept, from, to }: RehearseArguments,
 ): string[] {
   const stores = store?.map((text) => text.slice(text.indexOf('=') + 1));
-  const named = [paths, namesrv, controller, broker, add, stores, accept].flatMap((list) => list ?? []);
+  const named = [paths, namesrv, controller, broker, add, backTo, stores, accept].flatMap((list) => list ?? []);
   return [...named.map(resolveUserPath), ...[from ?? [], to ?? []].flat().flatMap(pathsOfTargets)];
 }
 

@@ -5,7 +5,7 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import type { UpgradeInput } from '../site/server.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
-import { endsUpgraded, runsAtEnd } from '../plan/steps-on.ts';
+import { endsDowngraded, endsUpgraded, runsAtEnd } from '../plan/steps-on.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
 import { namesrvKeys } from '../../../lab/upgrade/run/move-controller.ts';
 
@@ -37,6 +37,7 @@ export function deploymentsBeforeAndAfter(files: UserFiles): Record<'before' | '
   );
   const after = remaining.map(({ file, member }) => {
     const pairs = confLinesAfterPlan(script, member, file);
+    if (endsDowngraded(script, member)) return asReadByRelease(file, from, pairs);
     if (!member.joins && !endsUpgraded(script, member)) return asReadByRelease(file, begins(member), pairs);
     return asReadByRelease(file, to, pairs, member.joins || isReleaseAssumed(from) ? null : from.rocketmq);
   });

@@ -42,7 +42,10 @@ export function groupReplacedBy(added: string, running: readonly string[], { rep
  * Describes the files that the plan needs for added servers but did not get, with the option to pass them; null if none
  * is missing.
  */
-export function describeMissingFiles({ start }: UpgradePlan, servers: readonly DeployedServer[]): string | null {
+export function describeMissingFiles(plan: UpgradePlan, servers: readonly DeployedServer[]): string | null {
+  const { start } = plan;
+  if (startsAddedNamesrvs(plan) && !added(servers, 'namesrv'))
+    return 'the configuration files of the new NameServers: --add <files>';
   if (start.groupsJoin && !added(servers, 'broker'))
     return "the configuration files of the new groups' brokers: --add <files>";
   if (start.replicasJoin && !added(servers, 'broker'))
@@ -68,9 +71,12 @@ export function whyAddedFilesDoNotFit(plan: UpgradePlan, servers: readonly Deplo
           servers.filter((server) => !takesOver(server)),
           'controller',
         )) ??
-    added(servers, 'namesrv');
+    (startsAddedNamesrvs(plan) ? undefined : added(servers, 'namesrv'));
   return unwanted === undefined ? null : `it adds no ${unwanted.role}, but --add specifies ${unwanted.name}.`;
 }
+
+const startsAddedNamesrvs = ({ stages }: UpgradePlan): boolean =>
+  stages.some(({ steps }) => steps.some(({ on }) => on === 'joining NameServers'));
 
 function whyBrokerDoesNotFit({ start }: UpgradePlan, { name, group, replaces, file }: DeployedServer): string | null {
   if (!start.replicasJoin)

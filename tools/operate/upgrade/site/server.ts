@@ -42,6 +42,8 @@ export interface DeployedServer extends ServerIdentity {
   readonly joins: boolean;
   /** Which release of the upgrade the server runs now, if its files show that. */
   readonly runs?: UpgradeSide;
+  /** The same broker as the files of `--back-to` describe it, if it is to return to them. */
+  readonly earlier?: DeployedServer;
   /** For a broker of an added group, the group that it replaces; otherwise null. */
   readonly replaces: string | null;
 }

@@ -9,7 +9,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { type ServerContainer, splitIntoContainers, operatorManagedPods } from '../platforms/containers.ts';
 import { groupReplacedBy, noAddedServers } from './joining.ts';
 import { assertGroupsKnown, assertServersCounted } from './known-topology.ts';
-import { namesrvsWithAddresses } from '../../../model/deployment/namesrvs.ts';
+import { type AddressedNamesrv, namesrvsWithAddresses } from '../../../model/deployment/namesrvs.ts';
 import type { DeployedServer } from './server.ts';
 import { controllersWithoutFile } from './controllers-without-file.ts';
 import { readSourceTexts } from '../platforms/source-texts.ts';
@@ -47,10 +47,17 @@ export function serversOf(
   const operated = operatorManagedPods(given, 'namesrv');
   // If no `namesrvAddr` is given, use the NameServer pods, whose addresses the RocketMQ operator passes to its brokers.
   const hasNamesrvAddr = namesrvAddrs.length > 0 || brokers.some((broker) => broker.text('namesrvAddr') !== '');
-  const namesrvs = namesrvsWithAddresses(
+  const joins = (file: ConfFile) => joining.files.has(file.path);
+  const added = deployment.namesrvs.filter(joins).map((file) => addedNamesrv(file, deployment));
+  const listed = namesrvsWithAddresses(
     deployment,
     hasNamesrvAddr ? namesrvAddrs : operated.map(({ name }) => `${name}:9876`),
+    deployment.namesrvs.filter((file) => !joins(file)),
   );
+  // The brokers' files may already list a NameServer that is yet to be added.
+  const isAdded = (address: string) =>
+    added.some((other) => normalizedAddress(other.address) === normalizedAddress(address));
+  const namesrvs = [...listed.filter(({ hasFile, address }) => hasFile || !isAdded(address)), ...added];
   const apart = files.filter(({ role }) => role === 'controller');
   const unfiled = controllersWithoutFile(deployment, namesrvs);
   const alone = namesrvs.filter(({ hasFile }) => !hasFile).map(({ file }) => file);
@@ -59,7 +66,6 @@ export function serversOf(
     ...pairedWith(alone, operated),
     ...pairedWith(unfiled, operatorManagedPods(given, 'controller')),
   ]);
-  const joins = (file: ConfFile) => joining.files.has(file.path);
   const running = [...new Set(brokers.filter((file) => !joins(file)).map((file) => file.text('brokerName')))];
   if (running.length === 0)
     throw new SetupError('No broker runs before the upgrade. Use --add only for servers that join later.');
@@ -98,6 +104,15 @@ export function serversOf(
   ];
   assertApart(servers);
   return withUnseenContainers(servers, given, leftOut);
+}
+
+/** No broker lists a new NameServer, so its host must come from its own file or from an option. Throws `SetupError`. */
+function addedNamesrv(file: ConfFile, deployment: Deployment): AddressedNamesrv {
+  const bound = file.given('bindAddress')?.value.trim() ?? '0.0.0.0';
+  const host = bound === '0.0.0.0' ? deployment.hostOf(file) : bound;
+  if (host === null)
+    throw new SetupError(`${file.path} does not show the host of the new NameServer. Add --host ${file.path}=HOST.`);
+  return { address: `${host}:${listenPort(file, 9876)}`, file, hasFile: true, isAddressGuessed: false };
 }
 
 function pairedWith(files: readonly ConfFile[], pods: readonly ServerContainer[]): [ConfFile, ServerContainer][] {

@@ -15,6 +15,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { settingChangesInCopy, type SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import { withoutAccessControl, type SiteAccess } from './access/site-access.ts';
+import { namesrvAddrOfCommands } from '../plan/changed-namesrvs.ts';
 import { namesrvsOfNewControllers } from '../plan/embedded-controllers.ts';
 import { type DeployedServer, settingsOfConfFile } from './server.ts';
 import {
@@ -89,11 +90,11 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   // Use a subfolder: next to the runbook, the rehearsal's configurations could be mistaken for the new ones.
   const serverLogs = path.join(evidenceFolder, 'server-logs');
   const timeline = createTimeline(path.join(evidenceFolder, 'timeline.ndjson'));
-  const labels = labelsOfSite(servers);
+  const labels = { ...labelsOfSite(servers), namesrvs: namesrvAddrOfCommands(plan, servers) };
   const changes = new Map<DeployedServer, readonly SettingChange[]>();
   const at = (address: string) => addresses.get(normalizedAddress(address))!;
   const controllers = servers.flatMap(({ controllerAddress }) => controllerAddress ?? []).map(at);
-  const namesrvs = servers.filter(({ role }) => role === 'namesrv').map(({ address }) => at(address));
+  const namesrvs = servers.filter(({ role, joins }) => role === 'namesrv' && !joins).map(({ address }) => at(address));
   const groups = Map.groupBy(servers, ({ group }) => group);
   const joins = (server: DeployedServer) => server.joins || (server.role === 'controller' && planAddsControllers(plan));
   const platforms = platformsOf(servers, (server) => ({
@@ -160,6 +161,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       storeFolder,
       prepared,
       settings: settingsOfConfFile(server.file),
+      earlierSettings: server.earlier && settingsOfConfFile(server.earlier.file),
       operations: platform,
       labels: {
         ...labels,
@@ -307,10 +309,6 @@ function labelsOfSite(servers: readonly DeployedServer[]): Record<string, string
   const remaining = finalControllers(all, ({ file }) => file.text('controllerDLegerSelfId'));
   const controllers = remaining.map(({ controllerAddress }) => controllerAddress!);
   return {
-    namesrvs: servers
-      .filter(({ role }) => role === 'namesrv')
-      .map(({ address }) => address)
-      .join(';'),
     controllers: controllers.join(';'),
     controller: controllers[0] ?? '',
     peers: remaining

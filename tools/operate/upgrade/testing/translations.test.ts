@@ -6,7 +6,14 @@ import { onlyInFullRun } from '../../../../reference-impl/base/full-run.fixture.
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { inLanguage, translationsOf } from '../../../base/text/language.ts';
 import { roles } from '../../../lab/settings/role.ts';
-import { type PlanStep, planNames, readPlan, parsePlan } from '../../../lab/upgrade/plan-file.ts';
+import {
+  type PlanStep,
+  optionPlanNames,
+  planNames,
+  readOptionPlan,
+  readPlan,
+  parsePlan,
+} from '../../../lab/upgrade/plan-file.ts';
 import { instructionTemplateOfStep, verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { rules } from '../../doctor/rules/index.ts';
@@ -51,13 +58,9 @@ const examples = Object.values(verbs).map(
 /** A verb translates a text itself if its argument is part of it. */
 const isUntranslated = (text: unknown): text is string => typeof text === 'string' && !/\p{Script=Han}/u.test(text);
 const ofPlans = inLanguage('zh-CN', () => [
-  ...planNames()
-    .map(readPlan)
-    .flatMap(({ title, about, stages }) => [
-      title,
-      about,
-      stages.map((stage) => [stage.title, stage.steps.map(proseOf)]),
-    ]),
+  ...[...planNames().map(readPlan), ...optionPlanNames.map((name) => readOptionPlan(name))].flatMap(
+    ({ title, about, stages }) => [title, about, stages.map((stage) => [stage.title, stage.steps.map(proseOf)])],
+  ),
   ...examples.map(proseOf),
 ])
   .flat(4)

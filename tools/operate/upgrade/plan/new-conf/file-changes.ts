@@ -5,7 +5,8 @@ import type { DeployedServer } from '../../site/server.ts';
 import { confIdOf, isGeneratedFromTemplate } from '../../site/shared-conf.ts';
 import { type ConfLines, confLinesAfterPlan, confLinesAtLastStart, type PlannedFiles } from '../new-files.ts';
 import { conflictingKeys } from '../shared-settings.ts';
-import { endsUpgraded, stepsOnMember } from '../steps-on.ts';
+import { reversedEdits } from '../../platforms/file-edits.ts';
+import { endsDowngraded, endsUpgraded, stepsOnMember } from '../steps-on.ts';
 
 /**
  * The changes that a plan makes to one file, combined over all servers that read it. Lines are identified by their line
@@ -51,7 +52,9 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
     const startFile = (workload ?? server.file.facts.start)?.path;
     if (startFile !== undefined && workload?.kind !== 'operator' && !member.joins) {
       edit(startFile, platformOfMember(member)!.lastingEdits);
-      if (endsUpgraded(script, member)) edit(startFile, platformOfMember(member)!.releaseEdits);
+      const { releaseEdits = [] } = platformOfMember(member)!;
+      if (endsUpgraded(script, member)) edit(startFile, releaseEdits);
+      if (endsDowngraded(script, member)) edit(startFile, releaseEdits && reversedEdits(releaseEdits));
     }
     // Use the final settings for a Kubernetes manifest, because the operator compares it with theirs after the whole
     // plan. For other files, use the settings that the server has at its last start.

@@ -8,7 +8,7 @@ import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
 import { announcedHost } from '../../../../model/deployment/host.ts';
 import type { UpgradeInput } from '../../site/server.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
-import { endsUpgraded } from '../../plan/steps-on.ts';
+import { hasNewRelease } from '../../plan/steps-on.ts';
 import { platformOfMember } from '../../platforms/platform.ts';
 import { isConfiguredMaster } from '../../../../lab/cluster/cluster-server.ts';
 
@@ -136,7 +136,7 @@ export class CheckSubject {
    * @param from the server on whose host the query runs
    */
   ask(args: readonly string[], from: SiteMember = this.first): CommandPart {
-    return { ...operationsOf(from).mqadmin(args, endsUpgraded(this.files.script, from)), readOnly: true };
+    return { ...operationsOf(from).mqadmin(args, hasNewRelease(this.files.script, from)), readOnly: true };
   }
 
   status(broker: SiteMember, from: SiteMember = this.first): CommandPart {

@@ -12,13 +12,17 @@ import { hazardChangesOf } from '../../../doctor/releases/hazard-changes.ts';
 import { harmsWithoutCoincidence } from '../../../doctor/releases/severity.ts';
 import { applicableIssuesOf } from '../../../doctor/releases/known-issues.ts';
 import { deploymentsForIssueComparison, type UserFiles } from '../planned-deployments.ts';
+import { endsDowngraded } from '../../plan/steps-on.ts';
+import { rollbackIssuesOf } from './rollback-warnings.ts';
 import { symptomsIn } from '../../../../model/known-issues/symptom.ts';
 
 /** The confirmed known issues that can affect the cluster after the upgrade but not before it, the gravest first. */
 export function addedIssuesOf(files: UserFiles): readonly KnownIssue[] {
   if (files.to.rocketmq === null || files.from.rocketmq === null) return [];
   const { before, after } = deploymentsForIssueComparison(files);
-  return hazardChangesOf(applicableIssuesOf(before), applicableIssuesOf(after)).added;
+  const { added } = hazardChangesOf(applicableIssuesOf(before), applicableIssuesOf(after));
+  const goesBack = files.members.some((member) => endsDowngraded(files.script, member));
+  return goesBack ? [...rollbackIssuesOf(files), ...added] : added;
 }
 
 /** The issues that can affect the cluster before the upgrade. A check that one of them fails is no worse for the upgrade. */
@@ -29,10 +33,13 @@ export function presentIssuesOf(files: UserFiles): string[] {
 
 /**
  * Whether an issue that the upgrade adds must be accepted with `--accept` first. One that needs a coincidence is only
- * listed. One that always occurs, and loses nothing, is reported as an error by the doctor instead.
+ * listed. One that always occurs, and loses nothing, is reported as an error by the doctor instead. Whether a
+ * rollback loses messages depends on the stores, which only the operator can check.
  */
 export const needsAcceptance = (issue: KnownIssue): boolean =>
-  harmsWithoutCoincidence(issue) && (issue.harm === 'lost' || issue.always !== true);
+  issue.hits.during === 'way-back'
+    ? issue.harm === 'lost'
+    : harmsWithoutCoincidence(issue) && (issue.harm === 'lost' || issue.always !== true);
 
 /**
  * Returns a description, with its workaround, of each issue that loses messages or must be accepted, and of each issue that causes an
@@ -55,6 +62,8 @@ const withWorkaround = (issue: KnownIssue) =>
  */
 export function riskTexts(risks: readonly KnownIssue[], rocketmq: string | null): string[] {
   return risks.map((issue) => {
+    if (rocketmq !== null && !releaseMayHaveIssue(rocketmq, issue))
+      return t`This rollback adds a known issue of the old release. ${withWorkaround(issue)}`;
     if (issue.harm !== 'lost' || !occursWithoutCoincidence(issue))
       return t`This upgrade adds a known issue of ${rocketmq}. ${withWorkaround(issue)}`;
     const when = issue.trigger === undefined ? t`in normal operation` : t`when ${translated(issue.trigger)}`;

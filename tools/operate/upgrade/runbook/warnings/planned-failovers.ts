@@ -1,6 +1,7 @@
 // Warns about known issues that a plan triggers itself. A plan that restarts a group's replicas one at a time causes a
 // failover, and so does its rollback, so it triggers any issue that needs only a failover. Such an issue is not among
 // those that the upgrade adds, because the cluster already has it.
+import { isElection } from '../../../../lab/upgrade/rules/successor-rules.ts';
 import { t, translated } from '../../../../base/text/language.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { type SiteMember } from '../../../../lab/upgrade/site.ts';
@@ -38,7 +39,18 @@ export function plannedFailoverMessages(files: UserFiles): { dangers: string[]; 
         t`Do not begin yet: ${text} First move to a release without this issue: the releases command compares them.`,
       );
   }
-  return messages;
+  return { ...messages, decisions: [...messages.decisions, ...busyElectionDecisions(files, after)] };
+}
+
+/** An election that the operator asks for can lose a message whose acknowledgement is under way. */
+function busyElectionDecisions({ script }: UserFiles, deployment: Deployment): AcceptableRisk[] {
+  const first = script.find(({ effects, pauses = [] }) => isElection(effects) && pauses.length > 0);
+  const hit =
+    first && applicableIssuesOf(deployment).find(({ issue }) => issue.id === 'replaced-master-skips-its-slaves');
+  if (first === undefined || hit === undefined) return [];
+  const { issue } = hit;
+  const text = t`Step ${first.number} elects a master while its group accepts writes. ${titleWithEvidence(issue)} To rule that out, forbid writes to all replicas before that step.`;
+  return [{ name: issue.id, text }];
 }
 
 /**

@@ -1,6 +1,6 @@
 import { satisfies } from 'semver';
 import { t, translated } from '../../../../base/text/language.ts';
-import { knownIssues } from '../../../../model/known-issues/known-issue.ts';
+import { type KnownIssue, knownIssues } from '../../../../model/known-issues/known-issue.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { UpgradeInput } from '../../site/server.ts';
@@ -46,21 +46,25 @@ function oldMasters({ script }: PlannedFiles): RollbackWarning[] {
   });
 }
 
-/** Warns about the old release's known issues with stores that the new release has written to. */
+/** The old release's known issues with stores that the new release has written to. */
+export function rollbackIssuesOf({ from, to }: Pick<UpgradeInput, 'from' | 'to'>): KnownIssue[] {
+  const old = from.rocketmq;
+  const next = to.rocketmq;
+  if (old === null || next === null) return [];
+  return knownIssues().filter(
+    ({ hits, affected }) => hits.during === 'way-back' && satisfies(old, affected) && !satisfies(next, affected),
+  );
+}
+
 function oldReleaseStoreWarnings({
   script,
   from,
   to,
 }: PlannedFiles & Pick<UpgradeInput, 'from' | 'to'>): RollbackWarning[] {
   const first = firstUpgradedMasterStep(script);
-  const old = from.rocketmq;
-  const next = to.rocketmq;
-  if (first === null || old === null || next === null) return [];
-  const issues = knownIssues().filter(
-    ({ hits, affected }) => hits.during === 'way-back' && satisfies(old, affected) && !satisfies(next, affected),
-  );
+  if (first === null) return [];
   const steps = script.flatMap(({ number }) => (number >= first ? [number] : []));
-  return issues.map(({ title, avoid }) => ({
+  return rollbackIssuesOf({ from, to }).map(({ title, avoid }) => ({
     instruction: {
       host: null,
       parts: [

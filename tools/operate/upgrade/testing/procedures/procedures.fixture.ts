@@ -9,6 +9,7 @@ import { type DryRun, dryRun } from '../dry-run.fixture.ts';
 const folderOf = (name: string) => path.join(import.meta.dirname, name);
 const upgrade = { from: '4.9.7', to: '5.5.1' };
 const sameRelease = { from: '5.5.1', to: '5.5.1' };
+const embeddedNamesrvs = [1, 2, 3].map((host) => `embedded/pay${host}/namesrv.conf`);
 
 /** The clusters in this folder, each with the options of a rehearsal. */
 const clusters = {
@@ -16,6 +17,10 @@ const clusters = {
   'into controller mode': ['pair', { ...upgrade, controllers: '127.0.0.21,127.0.0.22,127.0.0.23' }],
   embedded: ['embedded', { from: '5.3.3', to: '5.5.1' }],
   'embedded, same release': ['embedded', sameRelease],
+  'two groups, same release': ['classic', { from: '4.9.7', to: '4.9.7' }],
+  asynchronous: [['asynchronous', ...embeddedNamesrvs], sameRelease],
+  'split registration': [['asynchronous', ...embeddedNamesrvs], { from: '5.5.0', to: '5.5.0' }],
+  dledger: ['dledger', { from: '4.9.7', to: '4.9.7' }],
   'three replicas': [['embedded', 'third-replica'], sameRelease],
   'with a new controller': ['embedded', { ...sameRelease, add: [folderOf('new-controller')] }],
 } as const satisfies Record<string, readonly [folders: string | readonly string[], options: object]>;
