@@ -84,7 +84,7 @@ const content = z.strictObject({
       release,
     }),
   ),
-  /** The addresses of the controllers, if a group enters controller mode. Until then, its brokers do not name them. */
+  /** The addresses of the controllers, if a group enters or leaves controller mode. Outside it, its brokers do not name them. */
   controllers: z.array(z.string()).optional(),
   steps: z.array(
     z.strictObject({
@@ -206,7 +206,8 @@ export function buildStepsFile(
   });
   const warningsOf = Map.groupBy(warnings, ({ number }) => number);
   const members = [...new Set(script.flatMap((step) => step.members))];
-  const controllers = script.flatMap(brokersEnteringControllerMode)[0]?.labels.controllers;
+  const leaving = members.filter(({ earlierSettings }) => earlierSettings !== undefined);
+  const controllers = [...script.flatMap(brokersEnteringControllerMode), ...leaving][0]?.labels.controllers;
   return {
     version: 2,
     title: translated(plan.title),
