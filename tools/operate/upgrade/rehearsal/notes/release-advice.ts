@@ -46,7 +46,8 @@ export function releaseAdviceFor(files: UserFiles, upgrade: PlannedUpgrade, argv
   // never occur with fixed roles.
   const entersMode = after.controllerModeBrokers.length > 0 && before.controllerModeBrokers.length === 0;
   const mayDiffer = !to.isReference && (entersMode || isReleaseAssumed(from));
-  if (to.rocketmq === null || (from.rocketmq === to.rocketmq && !mayDiffer))
+  const goesBack = upgrade.servers.some(({ earlier }) => earlier !== undefined);
+  if (goesBack || to.rocketmq === null || (from.rocketmq === to.rocketmq && !mayDiffer))
     return { hazards: null, advice: null, ownServer: ownServerNoticeOf(from, to, argv) };
   const ownServer = ownServerNoticeOf(from, to, argv, exampleReleaseOf(upgrade));
   const compared = adviceFor(before, from.rocketmq ?? to.rocketmq, after, to.rocketmq);
