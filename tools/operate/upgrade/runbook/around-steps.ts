@@ -21,7 +21,7 @@ import { backupInstructions, dataLossDangers, storeQuestions } from './warnings/
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
 import { storeChangeDangers } from '../plan/store-changes.ts';
 import { spareReplicaDecisions } from '../guarantees/spare-replicas.ts';
-import { endsUpgraded, isUpgraded, stepsOnMember } from '../plan/steps-on.ts';
+import { isUpgraded, stepsOnMember } from '../plan/steps-on.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { unprotectedProxyDangers } from './warnings/unprotected-proxies.ts';
 import { unknownPlaceholderDecisions } from './warnings/unknown-placeholders.ts';
@@ -87,7 +87,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const unread = members.flatMap((member) => platformOfMember(member)?.unread ?? []);
   const touched = members.flatMap((member) => {
     const platform = stepsOnMember(script, member).length === 0 ? null : platformOfMember(member);
-    return platform === null ? [] : [{ platform, isSwitched: endsUpgraded(script, member) }];
+    return platform === null ? [] : [{ platform, isSwitched: isUpgraded(script, member) }];
   });
   const tasks = touched.flatMap(({ platform, isSwitched }) =>
     platform.tasks(isSwitched).map(({ kind, parts }) => ({ kind, host: platform.host, parts })),
