@@ -54,18 +54,18 @@ const shared =
   (condition: ClusterCondition): Check =>
   async ({ site, load, members, groups }) => {
     const snapshot = await site.cluster.observer.snapshot(snapshotSourcesFor(condition), load.topics);
-    const unlisted = condition === 'writes forbidden' ? unlistedNamesrvs(site, groups) : [];
+    const unlisted = condition === 'writes forbidden' || condition === 'online' ? unlistedNamesrvs(site, groups) : [];
     const namesrvs = snapshot.namesrvs.filter(({ name }) => !unlisted.includes(name));
     return resultOf(condition, { ...snapshot, namesrvs }, { servers: members.map(({ name }) => name), groups });
   };
 
-/** The names of the added NameServers that cannot know these groups yet, because some of their brokers do not list them. */
+/** The names of the NameServers that cannot know these groups, because a plan has them out of some broker's list. */
 function unlistedNamesrvs(site: Site, groups: readonly string[]): string[] {
-  const lists = groups
-    .flatMap((group) => site.replicas(group))
-    .map(({ prepared }) => String(prepared.config.namesrvAddr));
-  const isListed = ({ address }: SiteMember) => lists.every((list) => splitAddresses(list).includes(address));
-  return site.namesrvs.filter((namesrv) => namesrv.joins && !isListed(namesrv)).map(({ name }) => name);
+  const lists = groups.flatMap((group) => site.replicas(group)).map(({ prepared }) => prepared.config.namesrvAddr);
+  const isListed = ({ address }: SiteMember) => lists.every((list) => splitAddresses(String(list)).includes(address));
+  return site.namesrvs.some(isListed)
+    ? site.namesrvs.filter((namesrv) => !isListed(namesrv)).map(({ name }) => name)
+    : [];
 }
 
 /**

@@ -27,13 +27,13 @@ interface StepFileChange {
 }
 
 /**
- * Returns true if a command can make these changes. That requires a known path, and no value that is masked, needs
- * escaping or may span lines.
+ * Returns true if a command can make these changes. That requires a known path, and no value that is masked or needs
+ * escaping.
  */
 export function isScriptableChange({ pathOnHost, within, changes, prepared }: SettingsEdit): boolean {
   // In a rollback, `from` need not be checked, because a command wrote the lines that are removed.
   const isPlain = ({ key, from, to }: KeyChange) =>
-    /^\w+=[\w.-]*=[\w.,:;/-]*$/.test(`${key}=${prepared === 'revert' ? '' : (from ?? '')}=${to ?? ''}`);
+    /^\w+(=[\w.,:;/-]*){2}$/.test(`${key}=${prepared === 'revert' ? '' : (from ?? '')}=${to ?? ''}`);
   return pathOnHost !== null && within === null && changes.every(isPlain);
 }
 

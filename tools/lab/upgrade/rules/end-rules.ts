@@ -4,7 +4,7 @@ import { type SiteMember, raftIdOf } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import { undrainedGroupMistake } from './store-rules.ts';
 import type { Effects } from '../effects.ts';
-import { missingRegistration } from '../state/registrations.ts';
+import { registersWith, runningNamesrvs } from '../state/registrations.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { replicasNeeded } from '../script/synchronous-replication.ts';
@@ -77,7 +77,10 @@ export const endOfPlanRules: readonly EndRule[] = [
     consequences: [],
     isCause: ({ process }) => process === 'starts',
     check(member, { state }) {
-      const missing = missingRegistration(member.group === null ? state.site.brokers : [member], state);
+      const brokers = member.role === 'namesrv' ? state.site.brokers : member.group === null ? [] : [member];
+      const missing = runningNamesrvs(state)
+        .flatMap((namesrv) => brokers.map((broker) => ({ broker, namesrv })))
+        .find(({ broker, namesrv }) => state.runs(broker) && !registersWith(broker, namesrv, state));
       if (missing === undefined) return null;
       const { broker, namesrv } = missing;
       return {

@@ -53,7 +53,7 @@ export const planInvariants: readonly PlanInvariant[] = [
   {
     id: 'last-nameserver',
     about: 'All of several NameServers are stopped while brokers accept writes.',
-    consequences: [],
+    consequences: ['left-incomplete'],
     holds: (state) => state.site.namesrvs.some((namesrv) => state.runs(namesrv)),
     mistake({ state, members, number }) {
       if (state.site.namesrvs.length < 2 || openGroups(state).length === 0) return null;
@@ -77,7 +77,7 @@ export const planInvariants: readonly PlanInvariant[] = [
   {
     id: 'controller-majority',
     about: 'Three or more controllers lose their majority while brokers in controller mode accept writes.',
-    consequences: ['no-successor', 'no-controller', 'endless-wait'],
+    consequences: ['no-successor', 'no-controller', 'endless-wait', 'left-incomplete'],
     holds: (state) => state.canElect,
     mistake({ state, members }) {
       const controllers = state.site.withControllerAddress.filter(hostsController);

@@ -37,7 +37,7 @@ import type { InstructionParts } from '../verbs/verb.ts';
 import type { StepContext } from '../state/step-context.ts';
 import { instructionTemplateOfStep, verbs, effectsOf } from '../verbs/verbs.ts';
 import type { Effects } from '../effects.ts';
-import { missingRegistration } from '../state/registrations.ts';
+import { commonNamesrvs, runningNamesrvs } from '../state/registrations.ts';
 import { applyEffects } from '../state/transitions.ts';
 import { withErrorLocation } from '../format/written-steps.ts';
 import { planInvariants, brokenInvariants } from '../rules/invariants.ts';
@@ -327,10 +327,16 @@ function consumerRestart({ effects, members, masters }: StepContext): string[] {
     : [];
 }
 
-/** Leaves `online` out of a verb's conditions while a NameServer runs that a broker of the step's groups does not list yet. */
-function attainable(conditions: readonly Condition[] | undefined, { groups, state }: StepContext): Condition[] {
-  const brokers = () => groups.flatMap((group) => state.site.replicas(group));
-  return (conditions ?? []).filter((condition) => condition !== 'online' || !missingRegistration(brokers(), state));
+/** Leaves `online` out of a verb's conditions if no NameServer that it would ask can know all brokers of the groups. */
+function attainable(
+  conditions: readonly Condition[] | undefined,
+  { groups, members, effects, state }: StepContext,
+): Condition[] {
+  if (!conditions?.includes('online')) return [...(conditions ?? [])];
+  const starting = members.filter(({ role }) => role === 'namesrv' && effects.process === 'starts');
+  const brokers = groups.flatMap((group) => state.running(group));
+  const isKnown = commonNamesrvs(starting.length > 0 ? starting : runningNamesrvs(state), brokers, state).length > 0;
+  return conditions.filter((condition) => isKnown || condition !== 'online');
 }
 
 const lacksEarlierFiles = ({ runs, earlierSettings }: SiteMember): boolean =>

@@ -1,28 +1,32 @@
 // Which NameServers the brokers register with at one point of a plan.
 import { splitAddresses } from '../../../../reference-impl/base/address.ts';
 import type { SiteMember } from '../site.ts';
+import type { MemberState } from './member-state.ts';
 import type { PlannedState } from './planned-state.ts';
+
+interface States {
+  of(member: SiteMember): MemberState;
+}
 
 export const runningNamesrvs = (state: PlannedState): SiteMember[] =>
   state.site.namesrvs.filter((namesrv) => state.runs(namesrv));
 
 /** Whether a broker's process, or else its next start, lists a NameServer. */
-export function registersWith(broker: SiteMember, namesrv: SiteMember, state: PlannedState): boolean {
-  const { namesrvAddr = '' } = (state.of(broker).process ?? state.of(broker)).settings;
+export function registersWith(broker: SiteMember, namesrv: SiteMember, states: States): boolean {
+  const { namesrvAddr = '' } = (states.of(broker).process ?? states.of(broker)).settings;
   const isListed = splitAddresses(String(namesrvAddr)).some((address) =>
     [namesrv.address, namesrv.labels.address].includes(address),
   );
-  // The list may be on the broker's command line, or spell a host differently.
-  const isUnchanged = [state.initialOf(broker).settings.namesrvAddr ?? '', '{namesrvs}'].includes(namesrvAddr);
-  return isListed || (isUnchanged && !namesrv.joins);
+  // The given list may be on the broker's command line, or spell a host differently.
+  const given = (broker.settings ?? broker.prepared.config).namesrvAddr ?? '';
+  return isListed || (!namesrv.joins && [given, '{namesrvs}'].includes(namesrvAddr));
 }
 
-/** A running NameServer that one of these brokers does not register with, and that broker. */
-export function missingRegistration(
+/** Those of the NameServers that all of these brokers register with. */
+export function commonNamesrvs(
+  namesrvs: readonly SiteMember[],
   brokers: readonly SiteMember[],
-  state: PlannedState,
-): { readonly broker: SiteMember; readonly namesrv: SiteMember } | undefined {
-  return runningNamesrvs(state)
-    .flatMap((namesrv) => brokers.map((broker) => ({ broker, namesrv })))
-    .find(({ broker, namesrv }) => state.runs(broker) && !registersWith(broker, namesrv, state));
+  states: States,
+): SiteMember[] {
+  return namesrvs.filter((namesrv) => brokers.every((broker) => registersWith(broker, namesrv, states)));
 }

@@ -80,7 +80,7 @@ function takeLog(member: SiteMember, source: StoreContents, step: StepContext): 
   state.change(member, { behindSince: null, hasLostLog: !source.isAligned });
   if (source.isAligned || member.group === null || state.group(member.group).master !== member) return;
   // The master's log is gone, so treat a replica with an equal log, if there is one, as the group's master.
-  const equal = site
+  const equal = state.site
     .replicas(member.group)
     .find((replica) => !members.includes(replica) && state.of(replica).isAligned);
   if (equal !== undefined) state.changeGroup(member.group, { master: equal });

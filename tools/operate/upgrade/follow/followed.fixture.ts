@@ -2,6 +2,7 @@ import { cpSync, globSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { until } from '../../../base/waiting/until.ts';
+import { within } from '../../../base/waiting/within.ts';
 import { ReadOnlyClient } from '../../../model/cluster/read-only-client.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import type { Machines } from '../testing/stand-ins/machines.fixture.ts';
@@ -28,19 +29,45 @@ export function withLocalAddresses(runbook: StepsFile, { addresses }: Machines):
 }
 
 export function startFollow(machines: Machines, runbook: StepsFile, progress: UpgradeProgress = initialProgress) {
+  const pace = { everyMs: 200, quietMs: 1000, waitMs: deadlineMs };
+  return followAt([machines.site.namesrvs[0]!.address], runbook, pace, progress);
+}
+
+interface Pace {
+  readonly everyMs: number;
+  readonly quietMs: number;
+  /** How long the test waits for `follow` to say something, or to finish. */
+  readonly waitMs: number;
+  readonly log?: (line: string) => void;
+}
+
+export function followAt(
+  namesrvAddrs: readonly string[],
+  runbook: StepsFile,
+  { everyMs, quietMs, waitMs, log }: Pace,
+  progress: UpgradeProgress = initialProgress,
+) {
   const lines: string[] = [];
   const ending = new AbortController();
-  const client = new ReadOnlyClient({ account: null, tls: null, answerMs: 1000, perSecond: 500 });
+  const client = new ReadOnlyClient({
+    account: null,
+    tls: null,
+    answerMs: Math.max(1000, 5 * everyMs),
+    perSecond: 500,
+  });
   const options = {
     client,
-    namesrvAddrs: [machines.site.namesrvs[0]!.address],
+    namesrvAddrs,
     runbook,
     signal: ending.signal,
     announce: () => undefined,
-    say: (_: number, { text }: OperatorMessage) => lines.push(text),
+    say(_: number, { text }: OperatorMessage) {
+      lines.push(text);
+      log?.(text);
+    },
     save: () => undefined,
-    everyMs: 200,
-    quietMs: 1000,
+    everyMs,
+    quietMs,
   };
   /** Runs `follow` again with `--done` whenever it asks for that. */
   const followFrom = async (start: UpgradeProgress): Promise<UpgradeProgress> => {
@@ -56,7 +83,7 @@ export function startFollow(machines: Machines, runbook: StepsFile, progress: Up
       `it says ${wanted}`,
       () => lines.join('\n'),
       (text) => wanted.test(text),
-      { deadlineMs },
+      { deadlineMs: waitMs },
     );
   const end = async () => {
     ending.abort();
@@ -64,5 +91,5 @@ export function startFollow(machines: Machines, runbook: StepsFile, progress: Up
     await client[Symbol.asyncDispose]();
     return reached;
   };
-  return { lines, says, over, end };
+  return { lines, says, over, end, finished: () => within(over, waitMs) };
 }

@@ -5,15 +5,18 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { type DryRun, dryRun, dryRunOf } from '../testing/dry-run.fixture.ts';
-import { embeddedControllers, filesAfterWindow, presentCluster } from '../testing/windows.fixture.ts';
+import {
+  embeddedControllers,
+  filesAfterWindow,
+  planCase,
+  presentCluster,
+  resultOf,
+  rulesOf,
+  stepsOf,
+} from '../testing/windows.fixture.ts';
 
 const releases = { from: '4.9.7', to: '5.5.1' };
 const controllers = '10.20.1.11,10.20.1.12,10.20.1.13';
-const planOf = (name: string) => path.join(import.meta.dirname, 'cases', `${name}.yaml`);
-const stepsOf = ({ written }: DryRun) => (JSON.parse(String(written.get('steps.json'))) as StepsFile).steps;
-const resultOf = ({ printed }: DryRun) =>
-  JSON.parse(printed.slice(printed.lastIndexOf('\n{'))) as { conclusion: string; warnings: { rule: string }[] };
-const rulesOf = (run: DryRun) => resultOf(run).warnings.map(({ rule }) => rule);
 const hostsWith = (run: DryRun, verb: string) =>
   stepsOf(run).flatMap((step) => (step.verb === verb ? step.servers.map((name) => /mq\d-\w+/.exec(name)?.[0]) : []));
 
@@ -31,8 +34,8 @@ test('two windows move one group each, and a third has nothing to do', async () 
   assert.deepEqual(hostsWith(rest, 'upgrade'), ['mq1-broker', 'mq2-broker']);
   assert.deepEqual(hostsWith(rest, 'stop'), ['mq2-broker', 'mq1-broker']);
   assert.deepEqual(rulesOf(rest), []);
-  assert.match(rest.printed, /adds a way to lose messages on 5\.5\.1/);
-  assert.deepEqual(rulesOf(await dryRun([second.path], { ...releases, plan: planOf('day2') })), []);
+  assert.match(String(rest.written.get('runbook.md')), /lone-master-acknowledges/);
+  assert.deepEqual(rulesOf(await dryRun([second.path], { ...releases, plan: planCase('day2') })), []);
   assert.equal(resultOf(await dryRun([second.path], { ...releases, group: ['broker-b'] })).conclusion, 'nothing to do');
 
   filesAfterWindow(third.path, [second.path], rest);
@@ -44,7 +47,7 @@ test('--group refuses an unknown group, and one that contradicts the plan', asyn
   await assert.rejects(run({ group: ['broker-c'] }), /--group broker-c: your files have no such group/);
   await assert.rejects(run({ group: ['broker-a'], goal: 'nameservers' }), /it changes no broker group/);
   await assert.rejects(
-    run({ group: ['broker-a'], controllers, plan: planOf('canary-and-back') }),
+    run({ group: ['broker-a'], controllers, plan: planCase('canary-and-back') }),
     /it has steps for broker-b, which --group leaves out/,
   );
 });
@@ -57,16 +60,52 @@ test('a controller is embedded only in a NameServer that the plan restarts', asy
   );
 });
 
+test('a controller is embedded only if the plan restarts its own NameServer', async () => {
+  await using folder = await temporaryFolder();
+  const plan = path.join(folder.path, 'plan.yaml');
+  const runWith = (names: string) => {
+    writeFileSync(plan, `steps: [{ for: ${names}, steps: [stop, upgrade, start] }, start: controllers]`);
+    return dryRun([presentCluster], { ...releases, add: [embeddedControllers], plan });
+  };
+  await assert.rejects(runWith('systemd-4.9-mq1-namesrv'), /mq3\/namesrv\.conf embeds a new controller/);
+  const both = await runWith('[systemd-4.9-mq1-namesrv, systemd-4.9-mq3-namesrv]');
+  assert.deepEqual(hostsWith(both, 'set'), ['mq1-namesrv', 'mq3-namesrv']);
+});
+
+const answers = [
+  ['canary', 'after changes', []],
+  ['rolling', 'do not', ['mixed-modes']],
+  ['wipe-and-sleep', 'do not', ['slave-first']],
+  ['all-ack-on-master', 'do not', ['asynchronous']],
+  ['commas', 'do not', []],
+] as const;
+
+for (const [name, conclusion, rules] of answers)
+  test(`the plan ${name} gets "${conclusion}"`, async () => {
+    const run = await dryRun([presentCluster], { ...releases, controllers, plan: planCase(name) });
+    assert.deepEqual([resultOf(run).conclusion, rulesOf(run)], [conclusion, rules]);
+  });
+
+test('the warning about a server that is stopped for good names the verb for that', async () => {
+  const sample = path.join(presentCluster, '../production-4.9');
+  for (const name of ['drained', 'one-nameserver-less']) {
+    const { warnings } = resultOf(await dryRun([sample], { from: '4.9.7', to: '4.9.7', plan: planCase(name) }));
+    assert.equal(warnings.length, 1);
+    assert.match(warnings[0]!.remedy, /write "retire" in place of "stop"/);
+  }
+});
+
 test('a plan can go back by itself, and leaves the files of that group as they were', async () => {
-  const run = await dryRun([presentCluster], { ...releases, controllers, plan: planOf('canary-and-back') });
+  const run = await dryRun([presentCluster], { ...releases, controllers, plan: planCase('canary-and-back') });
   assert.deepEqual(hostsWith(run, 'downgrade'), ['mq3-broker', 'mq4-broker']);
   assert.deepEqual(rulesOf(run), []);
   assert.doesNotMatch(run.printed, /Do not begin/);
   assert.equal(run.written.get('new-conf/mq3/rocketmq-broker.service'), undefined);
+  assert.match(String(run.written.get('runbook.md')), /10\.20\.1\.14.*Unpack the 5\.5\.1 binary release/);
 });
 
 test('stopping a host stops the controller that the plan has added there', async () => {
-  const run = await dryRun([presentCluster], { ...releases, controllers, plan: planOf('reboot-hosts') });
+  const run = await dryRun([presentCluster], { ...releases, controllers, plan: planCase('reboot-hosts') });
   assert.deepEqual(rulesOf(run), ['controller-majority']);
 });
 

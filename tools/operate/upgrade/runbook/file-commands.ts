@@ -2,7 +2,7 @@
 
 import path from 'node:path';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
-import type { FileChange, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import type { FileChange, InstructionPart, SettingsEdit } from '../../../lab/upgrade/instructions/instruction.ts';
 import { isScriptableChange } from '../../../lab/upgrade/instructions/prepared-files.ts';
 
 type Copy = Extract<InstructionPart, { kind: 'copy' }>;
@@ -54,11 +54,19 @@ function sedOf(change: FileChange): string {
           ({ before, after }) =>
             `s#^${before!.replaceAll(/[\\^$.*+?()[{|#]/g, '\\$&')}(\\r?)$#${after.replaceAll(/[\\&#]/g, '\\$&')}\\1#`,
         )
-      : [
-          // Put sed's append commands before the delete command, because `d` skips the rest of the script, even on the
-          // last line.
-          ...change.changes.flatMap(({ key, to }) => (to === null ? [] : [`$a ${key}=${to}`])),
-          `/^\\s*(${change.changes.map(({ key }) => key).join('|')})(\\s|[=:])/d`,
-        ];
+      : settingsScript(change);
   return ['sed -i --follow-symlinks -E', ...script.map((line) => `-e ${shellQuoted(line)}`)].join(' ');
+}
+
+function settingsScript({ changes, prepared }: SettingsEdit): string[] {
+  const setting = String.raw`^\s*(${changes.map(({ key }) => key).join('|')})(\s|[=:])`;
+  // A list in the user's file can continue on further lines, which must go too. A command writes each on one line.
+  const mayContinue = prepared !== 'revert' && changes.some(({ from }) => /[,:;/]/.test(from ?? ''));
+  return [
+    ...(mayContinue ? [':join', String.raw`/${setting}.*\\\r?$/{N;bjoin}`] : []),
+    // Put sed's append commands before the delete command, because `d` skips the rest of the script, even on the last
+    // line.
+    ...changes.flatMap(({ key, to }) => (to === null ? [] : [`$a ${key}=${to}`])),
+    `/${setting}/d`,
+  ];
 }

@@ -3,6 +3,7 @@
 import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
 import {
+  command,
   type CommandPart,
   type FileEdit,
   type Instruction,
@@ -109,6 +110,20 @@ export function mqadminPrefixLength(part: Runnable): number {
   return at === -1
     ? 0
     : commandLine({ ...part, argv: part.argv.slice(0, at + 1), lastArgument: undefined }).length - 'mqadmin'.length;
+}
+
+/** The words with which a command runs the `mqadmin` of an installation, and that installation's folder. */
+export interface MqadminLauncher {
+  readonly line: string;
+  readonly home: string;
+}
+
+/** Empty unless the part runs `mqadmin` with variables of its own. */
+export function mqadminLaunchersOf(part: InstructionPart): MqadminLauncher[] {
+  if (part.kind !== 'command' || part.env?.ROCKETMQ_HOME === undefined || mqadminIndex(part) === -1) return [];
+  const { host, env } = part;
+  const line = commandLine(command(host, part.argv.slice(0, mqadminIndex(part) + 1), { env }));
+  return [{ line, home: env.ROCKETMQ_HOME! }];
 }
 
 export const isNewFile = ({ lines }: FileEdit) => lines.every(({ before }) => before === null);

@@ -26,7 +26,7 @@ import type { Effects } from '../../../lab/upgrade/effects.ts';
 import { verbs, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import type { CheckedFiles, BeforeOrAfterStep } from './checks/check-subject.ts';
 import { testCommandLine } from './checks/output-test.ts';
-import { folderHint, folderText } from './instruction-text.ts';
+import { folderHint, folderText, type MqadminLauncher, mqadminLaunchersOf } from './instruction-text.ts';
 
 /** A check as the operator reads it. */
 export interface PrintedCheck extends Pick<OperatorCheck, 'name' | 'expected' | 'remedy'> {
@@ -38,6 +38,7 @@ export interface PrintedCheck extends Pick<OperatorCheck, 'name' | 'expected' | 
    */
   readonly commands: readonly InstructionPart[];
   readonly printsResult: boolean;
+  readonly launchers?: readonly MqadminLauncher[];
 }
 
 export interface RunbookStep {
@@ -205,7 +206,8 @@ function printedCheck(
   const sources = outlines.map(({ outline }) => outline);
   const host = sources.find((source) => source.host !== null)?.host ?? null;
   const isOpen = outlines.some((source) => source.isOpen);
-  const about = { name, expected, remedy, host, printsResult: test !== null && !isOpen };
+  const launchers = sources.flatMap(mqadminLaunchersOf);
+  const about = { name, expected, remedy, host, launchers, printsResult: test !== null && !isOpen };
   if (test === null || (isOpen && commands.length > 0))
     return { ...about, commands: createGuessedCommandFilter(outlineOf)(commands) };
   const line = testCommandLine(name, { ...test, sources });

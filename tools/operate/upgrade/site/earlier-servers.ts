@@ -1,5 +1,6 @@
 // The present files do not show which broker was the master, how it replicated, or where the old release is. A rollback
 // therefore takes all of that from the files that the brokers had before the upgrade.
+import { gt } from 'semver';
 import { SetupError } from '../../../base/errors.ts';
 import { isConfiguredMaster, roleModeOf } from '../../../lab/cluster/cluster-server.ts';
 import { normalizedAddress } from '../../../model/deployment/host.ts';
@@ -12,7 +13,11 @@ import { type DeployedServer, settingsOfConfFile, type UpgradeInput } from './se
  * fixed roles on the old release is there already. Throws `SetupError` if the two sets of files do not match.
  */
 export function withEarlierServers(upgrade: UpgradeInput, earlier: readonly DeployedServer[]): UpgradeInput {
-  const { servers } = upgrade;
+  const { servers, from, to } = upgrade;
+  if (from.rocketmq !== null && to.rocketmq !== null && gt(from.rocketmq, to.rocketmq))
+    throw new SetupError(
+      `With --back-to, give --from and --to as for the upgrade: --from ${to.name} --to ${from.name}.`,
+    );
   const asked = upgrade.groups ?? [...new Set(earlier.flatMap(({ group }) => group ?? []))];
   const isThere = ({ file, runs }: DeployedServer) => roleModeOf(settingsOfConfFile(file)) === 'fixed' && runs !== 'to';
   const pairs = new Map<DeployedServer, DeployedServer>();

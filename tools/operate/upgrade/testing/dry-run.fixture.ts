@@ -12,6 +12,11 @@ export interface DryRun {
 }
 
 export async function dryRun(paths: readonly string[], more: Partial<RehearseArguments> = {}): Promise<DryRun> {
+  return await rehearsalOf(paths, { ...more, dryRun: true });
+}
+
+/** Runs the command `rehearse`, which starts servers unless `more` asks for a dry run. */
+export async function rehearsalOf(paths: readonly string[], more: Partial<RehearseArguments>): Promise<DryRun> {
   await using output = await temporaryFolder();
   await using held = new AsyncDisposableStack();
   const evidenceFolder = path.join(output.path, 'run');
@@ -29,7 +34,7 @@ export async function dryRun(paths: readonly string[], more: Partial<RehearseArg
     interrupted: new AbortController().signal,
     reached: { where: '', kept: null },
   };
-  const options = { ...defaults, ...more, dryRun: true } as const;
+  const options = { ...defaults, ...more };
   const { json } = await rehearse({ paths, options, argv: [], evidenceFolder }, dialogue, held);
   const files = globSync('**/*', { cwd: evidenceFolder, withFileTypes: true })
     .filter((entry) => entry.isFile())

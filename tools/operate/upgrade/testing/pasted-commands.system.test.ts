@@ -35,6 +35,18 @@ test('the command for a change of settings makes that change, however often it r
   assert.deepEqual(fileCommands({ ...edit, changes: [{ key: 'secret', from: null, to: '***' }] }), []);
 });
 
+test('the command for a change of a list removes the lines on which the list continues', onLinux, async () => {
+  await using folder = await temporaryFolder();
+  const file = path.join(folder.path, 'broker.conf');
+  writeFileSync(file, 'controllerAddr=a:1;\\\r\n  b:1\r\nkept=x;\\\n  y\nnamesrvAddr=a:2;\\\n  b:2;\\\n  c:2\n');
+  const changes = [
+    { key: 'controllerAddr', from: 'a:1;b:1', to: null },
+    { key: 'namesrvAddr', from: 'a:2;b:2;c:2', to: 'd:2' },
+  ];
+  await execa('sh', ['-c', fileCommands({ kind: 'settings', file, within: null, pathOnHost: file, changes })[0]!]);
+  assert.equal(readFileSync(file, 'utf8'), 'kept=x;\\\n  y\nnamesrvAddr=d:2\n');
+});
+
 test('the command that stops one of several servers signals only the process on its port', {
   skip: !hasSs && 'install ss (iproute2)',
 }, async (t) => {

@@ -20,6 +20,7 @@ import {
   allowsWrites,
   forbidsWrites,
   awaitsCondition,
+  storedEffects,
 } from '../observe/expected-state.ts';
 import type { RunbookSection, ServerWithRestarts } from '../outline.ts';
 import type { UpgradePosition } from '../observe/position.ts';
@@ -114,13 +115,15 @@ function cannotBeSeen(position: UpgradePosition, step: StoredStep, pending: read
 
 /**
  * Returns a decision that causes a failover if the controllers have elected a different master than the runbook
- * expects. The steps that stop a whole group name its master, so the roles must be restored before those steps begin.
+ * expects. The steps that stop a whole group name its master, so the roles must be restored before those steps begin,
+ * unless they elect that master themselves.
  */
 function restoreRoles(situation: DecisionContext, current: RunbookSection): NextStepDecision | undefined {
   const { position, now } = situation;
   const { outline } = position;
   if (outline.sections.some((section) => position.hasBegun(section))) return undefined;
   for (const section of outline.sections.slice(outline.sections.indexOf(current))) {
+    if (section.some((step) => storedEffects(step).record === 'elects')) continue;
     const [first, ...others] = section.filter(isStopStep);
     const planned = others.at(-1)?.servers;
     const group = first && outline.track(first.servers[0]!).group;

@@ -8,6 +8,7 @@ import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
 import { announcedHost } from '../../../../model/deployment/host.ts';
 import type { UpgradeInput } from '../../site/server.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
+import { commonNamesrvs } from '../../../../lab/upgrade/state/registrations.ts';
 import { hasNewRelease } from '../../plan/steps-on.ts';
 import { platformOfMember } from '../../platforms/platform.ts';
 import { isConfiguredMaster } from '../../../../lab/cluster/cluster-server.ts';
@@ -161,12 +162,26 @@ export class CheckSubject {
 
   /**
    * The `clusterList` query. If the step has started a NameServer, that NameServer is queried, because brokers need
-   * time to register with it.
+   * time to register with it. Before a NameServer is retired, the one that has been added in its place is queried.
    */
   get clusterList(): CommandPart {
     const hasStarted =
       this.first.role === 'namesrv' && this.runs(this.first) && effectsOf(this.step.action).process === 'starts';
-    return this.ask(['clusterList', '-n', hasStarted ? addressOf(this.first) : (this.first.labels.namesrvs ?? '')]);
+    const isRetired = this.first.role === 'namesrv' && effectsOf(this.step.action).retires;
+    const successor = isRetired && this.runningServers.find(({ role, joins }) => role === 'namesrv' && joins);
+    const asked = hasStarted ? this.first : successor;
+    return this.ask(['clusterList', '-n', asked ? addressOf(asked) : this.namesrvs.join(';')]);
+  }
+
+  /** The addresses of the NameServers. While a plan replaces some, only of those that know all brokers of the groups. */
+  get namesrvs(): string[] {
+    const all = (this.#byGroup.get(null) ?? []).filter(({ role }) => role === 'namesrv');
+    const brokers = this.groups.flatMap((group) => this.running(group));
+    const common = commonNamesrvs(all, brokers, { of: (member) => this.stateOf(member) }).filter((namesrv) =>
+      this.runs(namesrv),
+    );
+    const isChanging = all.some((namesrv) => namesrv.joins || this.stateOf(namesrv).isRetired);
+    return isChanging && common.length > 0 ? common.map(addressOf) : (this.first.labels.namesrvs ?? '').split(';');
   }
 
   /**

@@ -35,7 +35,7 @@ export const serverChecks = {
       },
     })),
   'not online': (subject) => {
-    const namesrvs = (subject.first.labels.namesrvs ?? '').split(';');
+    const { namesrvs } = subject;
     const row = {
       expected: t`No NameServer lists a broker of ${subject.groupNames}.`,
       commands: namesrvs.map((address) => subject.ask(['clusterList', '-n', address])),
@@ -65,7 +65,7 @@ export const serverChecks = {
   },
   'writes forbidden': (subject) =>
     subject.groups.map((group) => {
-      const namesrvs = (subject.first.labels.namesrvs ?? '').split(';');
+      const { namesrvs } = subject;
       const row = {
         expected: t`No NameServer lists a writable queue of ${group}.`,
         commands: namesrvs.map((address) => subject.ask(['topicRoute', '-n', address, '-t', alwaysWritableTopic])),

@@ -13,6 +13,8 @@ export type RunbookBlock =
     }
   /** A link to another page of the runbook. */
   | { readonly kind: 'link'; readonly file: string; readonly text: string }
+  /** A link to an element of the same page. Only the HTML format has such elements. */
+  | { readonly kind: 'jump'; readonly id: string; readonly text: string }
   | { readonly kind: 'list'; readonly items: readonly string[] }
   /** A table, whose first row has the headings. The cells have already been escaped for display. */
   | { readonly kind: 'table'; readonly rows: readonly (readonly string[])[] }
@@ -22,7 +24,7 @@ export type RunbookBlock =
       readonly language: 'sh' | 'diff' | 'text';
       readonly lines: readonly string[];
       /** For each line, the length of its common command prefix, which the HTML runbook shows in small type. */
-      readonly prefixLengths?: readonly number[];
+      readonly prefixLengths?: readonly number[] | undefined;
     }
   | { readonly kind: 'step'; readonly id: string; readonly title: string; readonly blocks: readonly RunbookBlock[] }
   /** The same work on one or more hosts, each shown with a checkbox. */

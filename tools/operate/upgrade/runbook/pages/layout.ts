@@ -10,6 +10,7 @@ import { dryRunScope } from '../../rehearsal/result/scope.ts';
 import { outageSummary, outageText, pauseSummary } from '../outages.ts';
 import { type TaskSection, taskTitles } from '../../platforms/platform.ts';
 import { upgradeStepBlocks, rollbackBlocks } from './step-blocks.ts';
+import { definitionBlocks, shellFunctionsOf, withShellFunctions } from './shell-functions.ts';
 import { taskBlocks } from './task-blocks.ts';
 import { exposureSentences, remainingRareLossTexts } from '../../guarantees/exposure.ts';
 import { procedureLine } from '../../rehearsal/result/answers.ts';
@@ -22,16 +23,21 @@ export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
 /**
  * Lays out the main page: what the operator reads and does before and after the maintenance window.
  * @param windowFile the file name of the page that has the steps of the maintenance window
+ * @param rollbackFile where the entries of the rollback are
  */
-export function mainLayoutOf(runbook: Runbook, windowFile: string): RunbookBlock[] {
+export function mainLayoutOf(runbook: Runbook, windowFile: string, rollbackFile: string): RunbookBlock[] {
   if (!runbook.conclusion.hasWindow)
     return [...beforeWindow(runbook), ...chapterBlocks('verification', t`Verification`, findings(runbook))];
   const link: RunbookBlock = { kind: 'link', file: windowFile, text: t`The steps, their checks and their rollback` };
+  const hasRollback = runbook.steps.some(({ rollback: hand }) => hand.length > 0);
+  const back: RunbookBlock[] = hasRollback
+    ? [{ kind: 'link', file: rollbackFile, text: t`The steps of the rollback` }]
+    : [];
   return [
     ...beforeWindow(runbook),
     ...chapterBlocks('maintenance', t`Maintenance window`, [...downtime(runbook), link]),
     ...afterWindow(runbook),
-    ...chapterBlocks('rollback', t`Rollback`, rollbackWarnings(runbook)),
+    ...chapterBlocks('rollback', t`Rollback`, [...rollbackWarnings(runbook), ...back]),
   ];
 }
 
@@ -40,15 +46,18 @@ export function mainLayoutOf(runbook: Runbook, windowFile: string): RunbookBlock
  * @param beforeRollback the blocks to place between the steps and their rollback
  */
 export function windowLayoutOf(runbook: Runbook, beforeRollback: readonly RunbookBlock[]): RunbookBlock[] {
+  const functions = shellFunctionsOf(runbook);
+  const undo = withShellFunctions(rollback(runbook, functions.length > 0), functions);
   return [
     ...chapterBlocks('maintenance', t`Maintenance window`, [
       ...downtime(runbook),
       ...howToCheck(runbook),
-      ...upgradeStepBlocks(runbook),
+      ...definitionBlocks(functions),
+      ...withShellFunctions(upgradeStepBlocks(runbook), functions),
     ]),
     ...chapterBlocks('checks', t`If a check fails`, remedies(runbook)),
     ...beforeRollback,
-    ...chapterBlocks('rollback', t`Rollback`, [...rollbackWarnings(runbook), ...rollback(runbook)]),
+    ...chapterBlocks('rollback', t`Rollback`, [...rollbackWarnings(runbook), ...undo]),
   ];
 }
 
@@ -189,7 +198,7 @@ function rollbackWarnings({ backWarnings }: Runbook): RunbookBlock[] {
   );
 }
 
-function rollback(runbook: Runbook): RunbookBlock[] {
+function rollback(runbook: Runbook, hasFunctions: boolean): RunbookBlock[] {
   const entries = rollbackBlocks(runbook);
   if (entries.length === 0) return [];
   const ends = runbook.steps.flatMap(({ number, noReturn }) => (noReturn === null ? [] : [number]));
@@ -198,6 +207,9 @@ function rollback(runbook: Runbook): RunbookBlock[] {
     paragraph(
       t`The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.${end}`,
     ),
+    ...(hasFunctions
+      ? [paragraph(t`In a new shell, first paste the block "In every new shell" of the maintenance window.`)]
+      : []),
     ...withHeading(taskTitles()['before rollback'], taskBlocks('before-rollback', runbook.beforeRollback)),
     ...entries,
   ];

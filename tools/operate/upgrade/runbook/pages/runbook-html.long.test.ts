@@ -6,6 +6,8 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { writeFileSync } from 'node:fs';
 import { commandsAmong, runbookFor } from '../../testing/cases.fixture.ts';
+import { dryRun } from '../../testing/dry-run.fixture.ts';
+import { embeddedControllers, presentCluster } from '../../testing/windows.fixture.ts';
 import { findChromium, howToGetChromium } from '../../../../suite/report/browser/chromium.ts';
 import { renderRunbookHtml } from './runbook-html.ts';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
@@ -36,8 +38,11 @@ test('the HTML runbook copies commands, persists its checkboxes, and includes th
 
   await page.locator('#step-3 .task button').first().click();
   await page.getByRole('button', { name: 'Copied' }).waitFor();
+  const copied = await page.evaluate<string>('navigator.clipboard.readText()');
+  const definition = await page.locator('#shell-functions pre').textContent();
+  const [, name, launcher] = /^(\w+)\(\) \{ (.*) "\$@"; \}$/m.exec(definition!)!;
   assert.deepEqual(
-    (await page.evaluate<string>('navigator.clipboard.readText()')).split(' &&\n').slice(0, 3),
+    copied.replace(name!, launcher!).split(' &&\n').slice(0, 3),
     commandsAmong(runbook.steps[2]!.hand[0]!.parts),
   );
   await page.evaluate(axe.source);
@@ -96,4 +101,40 @@ test("two tabs of one runbook keep and show each other's ticks", { skip }, async
   first.on('dialog', (dialog) => void dialog.accept());
   await first.click('#clear');
   await second.locator('#step-3-1:not(:checked)').waitFor();
+});
+
+test('each step links to its undo, and a reload keeps the place in the open rollback', { skip }, async (t) => {
+  await using folder = await temporaryFolder();
+  const { written } = await dryRun([presentCluster], { from: '4.9.7', to: '5.5.1', add: [embeddedControllers] });
+  for (const name of ['runbook.html', 'window.html']) writeFileSync(path.join(folder.path, name), written.get(name)!);
+  const browser = await chromium.launch({ executablePath: executablePath!, args: ['--no-sandbox', '--disable-gpu'] });
+  t.after(() => browser.close());
+  const page = await browser.newPage({ viewport: { width: 1000, height: 1100 } });
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  const isOnScreen = (id: string) =>
+    page.waitForFunction(`(({ top, height }) => height > 0 && top > -5 && top < innerHeight)(
+      document.getElementById('${id}').getBoundingClientRect())`);
+
+  await page.goto(pathToFileURL(path.join(folder.path, 'runbook.html')).href);
+  await page.getByRole('link', { name: 'The steps of the rollback' }).click();
+  await page.locator('#undo-1').waitFor();
+  await isOnScreen('rollback-appendix');
+
+  await page.goto(pathToFileURL(path.join(folder.path, 'window.html')).href);
+  assert.equal(await page.isVisible('#undo-1'), false);
+  const targets = await page.evaluate<(string | undefined)[]>(`[...document.querySelectorAll('[id^=step-].step')]
+    .map((step) => document.querySelector(step.querySelector('.jump a').hash)?.id)`);
+  assert.ok(targets.length > 20 && targets.every((id) => id?.startsWith('undo-')), targets.join());
+  // After the last start, the earlier master must be elected before any broker stops.
+  assert.match(targets.at(-1)!, /-task-1$/);
+  await page.locator('#step-14 .jump a').click();
+  await isOnScreen('undo-14');
+
+  await page.evaluate("document.getElementById('undo-4').scrollIntoView()");
+  const place = await page.evaluate<number>('scrollY');
+  await page.reload();
+  await page.waitForFunction(`Math.abs(scrollY - ${place}) < 2`);
+  assert.equal(await page.isVisible('#undo-4'), true);
+  assert.deepEqual(errors, []);
 });

@@ -9,7 +9,8 @@ import { displayText } from './display-text.ts';
 const style = `:root{color-scheme:light dark;--line:#8886;--code:#8881;--warn:light-dark(#9a3b00,#ffb27a)}
 body{font:16px/1.5 system-ui,sans-serif;max-width:58rem;margin:2rem auto;padding:0 1rem}
 h2{border-bottom:2px solid var(--line);margin-top:2.5rem}h4{margin:0;font-size:1.1rem}p{margin:.4rem 0}p,li{overflow-wrap:anywhere}
-nav a{margin-right:1rem}.verdict{font-size:1.2rem;font-weight:600}.aside{font-size:.9rem}
+nav a{margin-right:1rem}.verdict{font-size:1.2rem;font-weight:600}.aside,.jump{font-size:.9rem}.jump{text-align:right}
+.step:target{outline:3px solid var(--warn)}
 .warning{color:var(--warn);font-weight:600;border-left:4px solid;padding-left:.6rem}
 .step{border:1px solid var(--line);border-radius:6px;padding:.7rem 1rem;margin:1rem 0}
 .task{margin:.6rem 0;padding-left:1.7rem}.task>label{display:block;margin-left:-1.7rem;font-weight:600;cursor:pointer}
@@ -20,7 +21,7 @@ pre small{font-size:.75em}.word{display:inline-block;max-width:100%}.code button
 table{border-collapse:collapse;margin:1rem 0}th,td{border-bottom:1px solid var(--line);padding:.3rem 1rem .3rem 0;text-align:left;overflow-wrap:anywhere}
 ins,del{text-decoration:none}ins{background:#2a43}del{background:#e333}summary{cursor:pointer}
 .rollback{border:2px dashed var(--warn);border-radius:6px;padding:.7rem 1rem}.rollback>summary{color:var(--warn);font-weight:600}
-@media print{body{font-size:11pt;max-width:none;margin:0}button,nav{display:none}.task:not(:has(input:not(:checked))){opacity:1}
+@media print{body{font-size:11pt;max-width:none;margin:0}button,nav,.jump{display:none}.task:not(:has(input:not(:checked))){opacity:1}
 .step,.code{break-inside:avoid-page}h2,h3{break-after:avoid-page}#rollback{break-before:page}pre{font-size:9pt}}`;
 
 /**
@@ -62,6 +63,25 @@ for (const button of document.querySelectorAll('.code button')) button.onclick =
   }
   setTimeout(() => (button.textContent = '${t`Copy`}'), 2000);
 };
+const appendices = [...document.querySelectorAll('details')];
+function reveal() {
+  const target = document.getElementById(location.hash.slice(1));
+  const appendix = target?.closest('details');
+  if (!appendix || appendix.open) return;
+  appendix.open = true;
+  target.scrollIntoView();
+}
+addEventListener('hashchange', reveal);
+// A browser restores the position after a reload only if the page is as long as before, so reopen what was open.
+const isRevisit = performance.getEntriesByType('navigation')[0]?.type !== 'navigate';
+if (isRevisit) withStorage(() => {
+  const open = JSON.parse(sessionStorage.getItem(key) ?? '[]');
+  for (const appendix of appendices) appendix.open = open.includes(appendix.id);
+});
+else reveal();
+addEventListener('pagehide', () => withStorage(() => {
+  sessionStorage.setItem(key, JSON.stringify(appendices.filter(({ open }) => open).map(({ id }) => id)));
+}));
 let folded = [];
 addEventListener('beforeprint', () => {
   folded = [...document.querySelectorAll('details:not([open])')];
@@ -76,7 +96,9 @@ export function renderRunbookHtml(runbook: Runbook): string {
 
 /** Renders the runbook's main page and its maintenance window page as HTML, keyed by file name. */
 export function renderHtmlFiles(runbook: Runbook): Map<string, string> {
-  const files = new Map([['runbook.html', pageOf(runbook, 'main', mainLayoutOf(runbook, 'window.html'))]]);
+  const files = new Map([
+    ['runbook.html', pageOf(runbook, 'main', mainLayoutOf(runbook, 'window.html', 'window.html#rollback-appendix'))],
+  ]);
   if (!runbook.conclusion.hasWindow) return files;
   const window = windowLayoutOf(runbook, [verificationLink('runbook.html#verification')]);
   return files.set('window.html', pageOf(runbook, 'window', window));
@@ -116,6 +138,8 @@ function blockHtml(block: RunbookBlock): string {
     }
     case 'link':
       return `<p class="verdict"><a href="${block.file}">${escapeHtml(block.text)}</a></p>`;
+    case 'jump':
+      return `<p class="jump"><a href="#${block.id}">${escapeHtml(block.text)}</a></p>`;
     case 'list':
       return `<ul>${block.items.map((item) => `<li>${escapeHtml(item)}</li>`).join('')}</ul>`;
     case 'table': {
@@ -139,7 +163,7 @@ function blockHtml(block: RunbookBlock): string {
       return `<div class="task">${boxes.join('')}${htmlOf(block.blocks)}</div>`;
     }
     default:
-      return `<details class="${block.name}"><summary>${block.summary}</summary>${htmlOf(block.blocks)}</details>`;
+      return `<details class="${block.name}" id="${block.name}-appendix"><summary>${block.summary}</summary>${htmlOf(block.blocks)}</details>`;
   }
 }
 

@@ -13,7 +13,7 @@ export function renderMarkdown(runbook: Runbook): string {
  * Appendices get separate files, because a plain text file cannot collapse them.
  */
 export function renderMarkdownFiles(runbook: Runbook): Map<string, string> {
-  const pages = new Map([['runbook.md', mainLayoutOf(runbook, 'window.md')]]);
+  const pages = new Map([['runbook.md', mainLayoutOf(runbook, 'window.md', 'rollback.md')]]);
   if (runbook.conclusion.hasWindow) pages.set('window.md', windowLayoutOf(runbook, [verificationLink('runbook.md')]));
   const files = new Map<string, string>();
   for (const [file, blocks] of pages) {
@@ -54,6 +54,8 @@ function paragraphsOf(block: RunbookBlock): string[] {
     }
     case 'link':
       return [`[${asText(block.text)}](${block.file})`];
+    case 'jump':
+      return [];
     case 'list':
       return [block.items.map((item) => `- ${asText(item)}`).join('\n')];
     case 'table': {

@@ -23,6 +23,8 @@ export function upgradeStepBlocks(runbook: Runbook): RunbookBlock[] {
   const writesStopAt = groupsAt('stops');
   const readsStopAt = groupsAt('readsStop');
   const writesResumeAt = groupsAt('resumes');
+  const allEntries = groupStepsIntoEntries(runbook);
+  const undoLinks = undoLinksOf(allEntries, runbook);
   const layout = (entry: RunbookEntry): RunbookBlock => {
     const { number, lastNumber, title, noReturn, harm, rehearsed, pauses = [] } = entry;
     const writesStop = writesStopAt(number);
@@ -47,11 +49,35 @@ export function upgradeStepBlocks(runbook: Runbook): RunbookBlock[] {
       ...(rehearsed === null
         ? []
         : [paragraph(rehearsed, { label: t`In the lab, which did not run these commands`, tone: 'aside' })]),
+      ...undoLinks.get(entry)!,
     ]);
   };
-  return byStage(groupStepsIntoEntries(runbook)).flatMap((entries) =>
-    [heading(entries[0]!.stage)].concat(entries.map(layout)),
-  );
+  return byStage(allEntries).flatMap((entries) => [heading(entries[0]!.stage)].concat(entries.map(layout)));
+}
+
+/**
+ * Returns each entry's link to the place where a rollback from that entry begins. That is the undo of an earlier entry
+ * if it has none itself. From a point of no return on, there is no link.
+ */
+function undoLinksOf(entries: readonly RunbookEntry[], { beforeRollback }: Runbook): Map<RunbookEntry, RunbookBlock[]> {
+  const links = new Map<RunbookEntry, RunbookBlock[]>();
+  const text =
+    beforeRollback.length > 0 ? t`Roll back from here, after "Before the first rollback"` : t`Roll back from here`;
+  let link: RunbookBlock[] = [];
+  for (const entry of entries) {
+    if (entry.noReturn !== null) link = [];
+    else if (entry.rollback.length > 0) link = [{ kind: 'jump', id: undoEntriesOf(entry)[0]!.id, text }];
+    links.set(entry, link);
+  }
+  return links;
+}
+
+/** The entries that undo an entry, in order. A null task stands for the entry's own undo. */
+function undoEntriesOf({ number, rollbackTasks = [] }: RunbookEntry): { id: string; task: PrintedTask | null }[] {
+  return inTaskOrder(rollbackTasks, null).map((task, i) => ({
+    id: task === null ? `undo-${number}` : `undo-${number}-task-${i + 1}`,
+    task,
+  }));
 }
 
 export function rollbackBlocks(runbook: Runbook): RunbookBlock[] {
@@ -59,8 +85,8 @@ export function rollbackBlocks(runbook: Runbook): RunbookBlock[] {
     .filter(({ rollback }) => rollback.length > 0)
     .reverse();
   const layout = (entry: RunbookEntry) =>
-    inTaskOrder(entry.rollbackTasks ?? [], null).map((task, i) =>
-      task === null ? rollbackEntry(entry) : taskEntry(`undo-${entry.number}-task-${i + 1}`, entry.number, task),
+    undoEntriesOf(entry).map(({ id, task }) =>
+      task === null ? rollbackEntry(entry) : taskEntry(id, entry.number, task),
     );
   return byStage(reversible).flatMap((entries) =>
     [heading(t`Undo: ${entries[0]!.stage}`)].concat(entries.flatMap(layout)),

@@ -13,19 +13,27 @@ export interface PastedBlock {
   readonly folders: readonly string[];
 }
 
+/** Each block is pasted into a new shell, so it begins with the functions that the page has defined before it. */
 export function blocksOf(markdown: string): PastedBlock[] {
   let heading = '';
-  return Array.from(markdown.matchAll(/([^]*?)^```(\w+)\n([^]*?)^```$/gm), ([, prose = '', language, text = '']) => {
-    heading = prose.match(/^#+ .*/gm)?.at(-1) ?? heading;
-    assert.equal(language, 'sh', `${heading} needs an edit by hand`);
-    const named = Array.from(prose.matchAll(/\((\S+) in your files\)/g), ([, file]) =>
-      path.dirname(file!.replaceAll('\\', '')),
-    );
-    return { heading, text, folders: [...new Set(named)] };
-  });
+  let functions = '';
+  const blocks = Array.from(
+    markdown.matchAll(/([^]*?)^```(\w+)\n([^]*?)^```$/gm),
+    ([, prose = '', language, text = '']) => {
+      heading = prose.match(/^#+ .*/gm)?.at(-1) ?? heading;
+      assert.equal(language, 'sh', `${heading} needs an edit by hand`);
+      const named = Array.from(prose.matchAll(/\((\S+) in your files\)/g), ([, file]) =>
+        path.dirname(file!.replaceAll('\\', '')),
+      );
+      if (!/^\w+\(\) \{/.test(text)) return { heading, text: functions + text, folders: [...new Set(named)] };
+      functions = text;
+      return [];
+    },
+  );
+  return blocks.flat();
 }
 
-const isCheck = ({ text }: PastedBlock) => text.includes('PASS');
+export const isCheck = ({ text }: PastedBlock): boolean => text.includes('PASS');
 
 export interface Terminal {
   readonly home: string;
