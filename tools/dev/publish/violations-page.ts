@@ -3,11 +3,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { violationScore } from '../../suite/planted/violations/summary.ts';
 import { allViolations, type GuideViolation } from '../../suite/planted/violations/violation.ts';
-import {
-  latestViolationResults,
-  type ViolationResult,
-  violationResults,
-} from '../../suite/report/statements/violation-results.ts';
+import { latestViolationResults, type ViolationResult } from '../../suite/report/statements/violation-results.ts';
 import { markdownText } from '../../suite/report/text/markdown.ts';
 
 export const violationsPageFile = path.join(projectRoot, 'docs/reference/violations.md');
@@ -16,23 +12,12 @@ const table = (heading: readonly string[], rows: readonly string[][]) => markdow
 
 export function violationsPage(): string {
   const latest = latestViolationResults();
-  // Find the first result of each violation. The list is reversed, so that older results overwrite newer ones in the
-  // map.
-  const first = new Map(
-    violationResults()
-      .toReversed()
-      .map((result) => [result.name, result]),
-  );
   const violations = allViolations();
-  const firstScore = (group: readonly GuideViolation[]) =>
-    violationScore(group.flatMap(({ name }) => first.get(name) ?? []));
-  const ofSet = (set?: number) => violations.filter(({ independentSet }) => independentSet === set);
   const observable = violations.filter(({ unobservable }) => unobservable === undefined);
-  const rows = observable.map(({ name, statement, harm, independentSet }) => [
-    `\`${name}\`${independentSet === undefined ? '' : ` (independent set ${independentSet})`}`,
+  const rows = observable.map(({ name, statement, harm }) => [
+    `\`${name}\``,
     statement,
     markdownText(harm),
-    first.get(name)?.outcome ?? 'not run',
     resultText(latest.get(name)),
   ]);
   return `# Planted violations of the guide
@@ -43,13 +28,8 @@ Each violation makes Switchlab's own server contradict one [statement of the dep
 reports the settings that it was given. A violation counts as detected only if a scenario of \`@guide\` then shows that this very statement
 does not hold.
 
-- Today: ${violationScore([...latest.values()])}
-- Our own violations, before the scenarios were extended: ${firstScore(ofSet())}
-- The first independent set, in its first run: ${firstScore(ofSet(1))}
-- The second independent set, in its first run: ${firstScore(ofSet(2))}
-
-**The last score is the best estimate for an unknown violation,** because we extended the scenarios after each set. A language model wrote each
-independent set. It had seen only the guide, the list of its statements, and the server's source.
+${violationScore([...latest.values()])} The scenarios were extended for these very violations, so that is no estimate for an unknown
+defect. [Mutants](../measurements.md#what-the-tests-detect) give one.
 
 No scenario waits much longer than 45 s, so none detects a violation that begins only later.
 
@@ -60,7 +40,7 @@ npm run conformance -- --planted guide           # all of them
 
 "Misattributed" means that a scenario failed, but not in a check of the violated statement.
 
-${table(['Violation', 'Statement', 'Effect', 'First run', 'Detected by'], rows)}
+${table(['Violation', 'Statement', 'Effect', 'Detected by'], rows)}
 
 ## Violations that no correct test could observe
 

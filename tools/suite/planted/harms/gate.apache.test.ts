@@ -28,6 +28,15 @@ test('the gate fails a build that never fails over, and shows both counts, the f
   assert.ok(existsSync(`${folder.path}/out/gate/violation-0/report.html`));
 });
 
+test("a cell fails a build whose slaves no longer copy one of their master's tables", { skip }, async () => {
+  await using folder = await temporaryFolder();
+  const method = { jar: 'broker', type: 'broker/slave/SlaveSynchronize', method: 'syncMessageRequestMode' };
+  const target = await defectiveBuild(folder.path, method);
+  const { exitCode, stdout, all } = await gate(target, `${folder.path}/out`, '--baseline', '5.5.1', '--shard', '25/98');
+  assert.equal(exitCode, 1, all);
+  assert.match(stdout, /operator-changes[^]*SlaveSynchronize\.syncMessageRequestMode/);
+});
+
 test('the gate compares a snapshot with the nearest release, and names the change that it did not execute', {
   skip,
 }, async () => {

@@ -23,11 +23,6 @@ export interface GuideViolation {
   readonly wrongSetting?: WrongSetting;
   /** Why no correct test could observe this violation. Such a violation is listed, but not run. */
   readonly unobservable?: string;
-  /**
-   * The number of the violation's set, if it was written by someone who had not seen the scenarios. The first results
-   * for such a set estimate how much the scenarios miss.
-   */
-  readonly independentSet?: number;
 }
 
 const writtenViolation = z.strictObject({
@@ -55,12 +50,8 @@ export function allViolations(): GuideViolation[] {
   return [
     ...generatedViolations(probes),
     ...writtenViolations('statements.yaml', probes),
-    ...independentFiles.flatMap((file, i) => independentViolations(file, i + 1)),
+    ...independentFiles.flatMap((file) => writtenViolations(file, [])),
   ];
-}
-
-function independentViolations(file: string, independentSet: number): GuideViolation[] {
-  return writtenViolations(file, []).map((violation) => Object.assign(violation, { independentSet }));
 }
 
 function generatedViolations(probes: readonly SourceChange[]): GuideViolation[] {

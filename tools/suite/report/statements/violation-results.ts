@@ -36,7 +36,7 @@ export type ViolationResult = z.output<typeof violationResult>;
 const resultsFile = path.join(projectRoot, 'matrix/violations/results.ndjson');
 
 /** Every result, oldest first. */
-export function violationResults(): ViolationResult[] {
+function violationResults(): ViolationResult[] {
   return recordLines(resultsFile)
     .filter((line) => !isRetracted(line))
     .map(({ number, value }) => withErrorLocation(resultsFile, number, () => violationResult.parse(value)));
