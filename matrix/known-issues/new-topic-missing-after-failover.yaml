@@ -30,4 +30,4 @@ shows:
     failure:
       - { kind: timeout }
     sometimes: true
-note: Observed in controller mode, and in DLedger groups on 4.9.7. The lab does not recognize it in a DLedger group.
+note: The queues that were just added to a topic are missing in the same way. Observed in controller mode, and in DLedger groups on 4.9.7. The lab does not recognize it in a DLedger group.

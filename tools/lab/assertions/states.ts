@@ -161,7 +161,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     mayBeStopped,
     after(brokerFault),
   ),
-  'has the topic of the producers': ofAll(logs.awaitTopicOnReplicas, copies, after(traffic)),
+  'has the topic of the producers': ofAll(logs.awaitSameTopicOnReplicas, copies, after(traffic)),
   'has these topics': ofAll(
     (trial, servers) => trial.with(NewTopicsFailoverCheck).assertOn(servers),
     copies,

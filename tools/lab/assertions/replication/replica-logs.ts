@@ -53,6 +53,22 @@ export async function awaitTopicOnReplicas(trial: Trial, servers: Servers = tria
   await until('every replica has the topic', poll, () => true, tableCopyDeadline(trial));
 }
 
+/** Like `awaitTopicOnReplicas`, but also waits until a change of the topic's queues has reached all of them. */
+export async function awaitSameTopicOnReplicas(trial: Trial, servers: Servers): Promise<void> {
+  await awaitTopicOnReplicas(trial, servers);
+  const queuesOn = async (server: Servers[number]) => {
+    const topic = (await trial.operator.topicConfigs(trial.cluster.addressOf(server)))[trial.traffic.topic];
+    return `${topic?.readQueueNums} read and ${topic?.writeQueueNums} write queues`;
+  };
+  await until(
+    'every replica has the same queues of the topic',
+    () => Promise.all(servers.map(queuesOn)),
+    (queues) => new Set(queues).size === 1,
+    tableCopyDeadline(trial),
+    (queues) => queues.map((text, i) => `${servers[i]!.name} had ${text}`).join(', and '),
+  );
+}
+
 /** The deadline for a slave's copy of topics, groups or offsets. */
 export function tableCopyDeadline(trial: Trial, name: 'online' | 'switch' = 'online'): Deadline {
   const within = trial.within(name);
