@@ -91,6 +91,9 @@ function start(member: SiteMember, { state, effects }: StepContext): void {
     ...storeInUse(member, { settings, target }),
   });
   if (state.isController(member)) replicateRecords(state);
+  // A NameServer forgets wipeWritePerm with its routes, and gets writable ones from the masters.
+  if (member.role === 'namesrv')
+    for (const name of state.site.groups(false)) state.changeGroup(name, { isUnrouted: false });
 }
 
 /** What a slave lacks if it starts without its log or its queues, while its master has a log from before the plan. */

@@ -10,6 +10,7 @@ import { uncheckedKey } from '../../../model/cluster/unchecked.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { UpgradeTracker } from './tracker.ts';
 import type { OperatorMessage } from './text/operator-message.ts';
+import { addedNamesrvAddrs } from './observe/changing-namesrvs.ts';
 import { equalOrUnknown } from './observe/expected-state.ts';
 import type { UpgradeProgress } from './progress.ts';
 import { hasContainers, ServerNameMatcher } from './observe/server-names.ts';
@@ -81,7 +82,14 @@ async function guide(tracker: UpgradeTracker | RollbackTracker, options: FollowO
   const brokers = (hasContainers(runbook) ? [] : runbook.servers).flatMap(({ address, group }) =>
     group === null ? [] : [{ address, brokerName: group }],
   );
-  const reader = new ClusterReader({ client, namesrvAddrs, controllerAddrs, brokers, detail: 'progress', announce });
+  const reader = new ClusterReader({
+    client,
+    namesrvAddrs: [...namesrvAddrs, ...addedNamesrvAddrs(runbook)],
+    controllerAddrs,
+    brokers,
+    detail: 'progress',
+    announce,
+  });
   const names = new ServerNameMatcher(runbook, announce);
   let pause = new AbortController();
   tracker.isInteractive = options.keyboard !== undefined;

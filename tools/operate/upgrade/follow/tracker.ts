@@ -3,6 +3,7 @@ import { allServers, brokerNamed, isResponding, type Snapshot } from '../../../m
 import { isStopped } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { type OperatorAction, laterEditsOf, needsOperatorConfirmation, type WaitAction } from './decide/action.ts';
+import { withListedNamesrvs } from './observe/changing-namesrvs.ts';
 import { confirmationPrompt } from './text/action-text.ts';
 import { currentSection } from './decide/current-section.ts';
 import type { StepCompletion, NextStepDecision, DecisionContext } from './decide/decision.ts';
@@ -275,7 +276,10 @@ export class UpgradeTracker {
         const { since, polls } = earlier ? { ...earlier, polls: earlier.polls + 1 } : { since: now, polls: 0 };
         this.#checked.set(key, { since, polls });
         return requirements.map((requirement) => {
-          const snapshot = requirement.condition === 'aligned' ? withKnownLogEnds(position, now) : now;
+          const snapshot =
+            requirement.condition === 'aligned'
+              ? withKnownLogEnds(position, now)
+              : withListedNamesrvs(position.outline.runbook, requirement, now);
           const records = requirement.condition === 'group unknown' ? this.#allRecords : now.records;
           const observation = {
             now: records === snapshot.records ? snapshot : { ...snapshot, records },

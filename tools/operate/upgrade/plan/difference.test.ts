@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { type DryRun, dryRun, dryRunOf } from '../testing/dry-run.fixture.ts';
+import { type DryRun, dryRun } from '../testing/dry-run.fixture.ts';
 import {
   embeddedControllers,
   filesAfterWindow,
@@ -137,12 +137,7 @@ test('--new-home names the folder of the new release in the edited units', async
 });
 
 test("the variables of a unit's EnvironmentFile reach its command line", async () => {
-  const files = {
-    'broker.conf': 'brokerName=orders\nbrokerIP1=192.0.2.21\n',
-    'broker.service':
-      '[Service]\nEnvironmentFile=-/etc/mq.env\nExecStart=/opt/mq/bin/mqbroker -n ${NAMESERVERS} -c /etc/broker.conf\n',
-    'mq.env': '# Both sites\nNAMESERVERS=192.0.2.11:9876;192.0.2.12:9876\n',
-  };
-  const { written } = await dryRunOf(files, releases);
-  assert.match(String(written.get('window.md')), /-n '192\.0\.2\.11:9876;192\.0\.2\.12:9876'/);
+  const folder = path.join(import.meta.dirname, 'cases/variable-in-a-unit');
+  const { written } = await dryRun([folder], { ...releases, hostsByFolder: true });
+  assert.match(String(written.get('window.md')), /clusterList -n 192\.0\.2\.11:9876 /);
 });

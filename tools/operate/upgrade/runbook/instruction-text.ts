@@ -96,7 +96,7 @@ export function fileCommandCaption(part: FileChange | Extract<InstructionPart, {
     if (part.task === 'check')
       return t`This must print only PASS. After FAIL, prepare the copy of that file again, and repeat this:`;
     return change.kind === 'edit'
-      ? t`Prepare a copy of ${name} for the new release. The number of changed lines must be ${change.lines.length}:`
+      ? t`Prepare a copy of ${name} that switches the release. The number of changed lines must be ${change.lines.length}:`
       : t`Prepare a copy of ${name}. Only these keys may differ: ${change.changes.map(({ key }) => key).join(', ')}.`;
   }
   if (part.prepared === 'install') return t`Install the prepared copy of ${name}:`;

@@ -41,7 +41,9 @@ export interface RollbackMoveContext {
  * when the trigger no longer holds.
  */
 export function isManualMove({ steps, task, verb, condition, after }: RollbackMove): boolean {
-  return task === null ? isManualStep({ ...steps[0], verb, condition, after }) : task.onlyIf === null;
+  if (task !== null) return task.onlyIf === null;
+  // Only on the way forward does `follow` wait for the result of an election.
+  return storedEffects({ verb }).record === 'elects' || isManualStep({ ...steps[0], verb, condition, after });
 }
 
 /**

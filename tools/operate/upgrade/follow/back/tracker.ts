@@ -17,6 +17,7 @@ import {
 } from '../observe/expected-state.ts';
 import { requiredLogEndOffset } from '../observe/live-guarantees.ts';
 import { RepeatedMessageFilter, type OperatorMessage } from '../text/operator-message.ts';
+import { withListedNamesrvs } from '../observe/changing-namesrvs.ts';
 import { RunbookOutline } from '../outline.ts';
 import { UpgradePosition } from '../observe/position.ts';
 import { progressWithDoneSteps, type RollbackProgress, type UpgradeProgress } from '../progress.ts';
@@ -310,7 +311,10 @@ export class RollbackTracker {
       quietMs: this.#quietMs,
     };
     return requirements.map((requirement) =>
-      checkRequirement(requirement, { ...seen, now: withoutStaleRecords(polled) }),
+      checkRequirement(requirement, {
+        ...seen,
+        now: withListedNamesrvs(this.#outline.runbook, requirement, withoutStaleRecords(polled)),
+      }),
     );
   }
 

@@ -7,6 +7,7 @@ import {
   isSuccessfulStartStep,
   type StoredStep,
   allowsWrites,
+  awaitedCondition,
   storedEffects,
   isStopStep,
 } from '../observe/expected-state.ts';
@@ -135,5 +136,5 @@ export function waitStepRequirements(position: UpgradePosition, step: StoredStep
   if (isStarted || step.condition === 'not aligned') return [];
   const hasStopped = step.servers.some((name) => !position.runs(outline.track(name)));
   const isOver = isBeforeCommittedStep(position, step) || (hasStopped && position.isUncertain(step));
-  return isOver && step.condition !== 'aligned' ? [] : on(step, [step.condition!]);
+  return isOver && step.condition !== 'aligned' ? [] : on(step, [awaitedCondition(step)!]);
 }

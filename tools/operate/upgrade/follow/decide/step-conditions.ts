@@ -9,7 +9,7 @@ import {
 import { groupOf } from '../../../../model/cluster/groups.ts';
 import { type BrokerSnapshot, runsInControllerMode, type Snapshot } from '../../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../../model/cluster/unreachable.ts';
-import { changesServerState, type StoredStep, awaitsCondition, storedEffects } from '../observe/expected-state.ts';
+import { changesServerState, type StoredStep, awaitedCondition, storedEffects } from '../observe/expected-state.ts';
 
 /** A condition, with the step whose servers and groups it applies to. */
 export interface StepRequirement {
@@ -45,7 +45,9 @@ function toClusterCondition(condition: StepRequirement['condition']): ClusterCon
  * and its condition also holds before that work.
  */
 export function isManualStep(step: StoredStep): boolean {
-  return !changesServerState(step) && !(awaitsCondition(step) && toClusterCondition(step.condition!) !== null);
+  const awaited = awaitedCondition(step);
+  const isDecidable = awaited !== null && (awaited === 'routes refreshed' || toClusterCondition(awaited) !== null);
+  return !changesServerState(step) && !isDecidable;
 }
 
 export function checkRequirement(requirement: StepRequirement, observation: StepObservation): RequirementResult {

@@ -1,6 +1,7 @@
 // Queries about what the steps of a stored runbook do. `steps.json` names only each step's verb; the effects are
 // declared in the table of verbs.
 import { type VerbEffects, editsFiles } from '../../../../lab/upgrade/effects.ts';
+import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import { effectsOfStoredVerb } from '../../../../lab/upgrade/verbs/verbs.ts';
 import { type ServerSnapshot, hasWritePermission } from '../../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
@@ -66,6 +67,12 @@ export const allowsWrites = (step: HasVerb): boolean => storedEffects(step).writ
 export const switchesRelease = (step: HasVerb): boolean => storedEffects(step).files === 'switches release';
 
 export const awaitsCondition = (step: HasVerb): boolean => storedEffects(step).waits === 'until condition';
+
+/** The condition that shows when a step is done: the one that it waits for, or the result of an election. */
+export function awaitedCondition(step: StoredStep): Condition | null {
+  if (storedEffects(step).record === 'elects') return 'elected';
+  return awaitsCondition(step) ? step.condition : null;
+}
 
 /** Whether the effect of a step shows in a cluster snapshot. */
 export function changesServerState(step: StoredStep): boolean {

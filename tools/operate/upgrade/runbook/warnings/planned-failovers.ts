@@ -39,7 +39,20 @@ export function plannedFailoverMessages(files: UserFiles): { dangers: string[]; 
         t`Do not begin yet: ${text} First move to a release without this issue: the releases command compares them.`,
       );
   }
-  return { ...messages, decisions: [...messages.decisions, ...busyElectionDecisions(files, after)] };
+  const decisions = [...messages.decisions, ...busyElectionDecisions(files, after), ...partialLogDecisions(files)];
+  return { ...messages, decisions };
+}
+
+/** No step relies on a replica that has started empty, or a rule would object, but a later failover does. */
+function partialLogDecisions({ members, script }: UserFiles): AcceptableRisk[] {
+  const states = script.at(-1)?.states;
+  const partial = members.filter(
+    (member) => states?.after(member).lacksOldLog && states.after(member).process !== null,
+  );
+  if (partial.length === 0) return [];
+  const names = partial.map(({ name }) => name).join(', ');
+  const text = t`Can you do without the older messages on ${names}? A replica that starts with an empty store may copy only the newest file of the log, and consumers miss the rest if it becomes master. To rule that out, give it a copy of the master's log before it starts.`;
+  return [{ name: 'partial-log', text }];
 }
 
 /** An election that the operator asks for can lose a message whose acknowledgement is under way. */

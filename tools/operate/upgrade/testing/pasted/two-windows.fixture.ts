@@ -5,16 +5,14 @@ import { cpSync, readFileSync } from 'node:fs';
 import { mkdtempDisposable } from 'node:fs/promises';
 import path from 'node:path';
 import { execa } from 'execa';
-import { groupConsecutive } from '../../../../base/runs.ts';
 import { until } from '../../../../base/waiting/until.ts';
 import { cacheFolder } from '../../../../lab/machine/folders.ts';
 import { keysInCommitLog } from '../../../../lab/traffic/commit-log.ts';
-import { followAt } from '../../follow/followed.fixture.ts';
-import { stepsFileSchema } from '../../runbook/steps-file.ts';
-import { type DryRun, dryRun } from '../dry-run.fixture.ts';
+import { dryRun } from '../dry-run.fixture.ts';
+import { followWindow, pageOf, prepare } from './followed-window.fixture.ts';
 import type { Installer } from './installations.fixture.ts';
-import { blocksOf, isCheck, type PastedBlock, paste, pasteAll, type Terminal } from './paste.fixture.ts';
-import { type SampleHosts, sampleHosts } from './sample-hosts.fixture.ts';
+import { blocksOf, isCheck, pasteAll } from './paste.fixture.ts';
+import { sampleHosts } from './sample-hosts.fixture.ts';
 import { startProducer, startServers, topic } from './traffic.fixture.ts';
 
 export interface TwoWindows {
@@ -23,8 +21,6 @@ export interface TwoWindows {
   /** If true, the second group's slave is elected before the rollback, which must then elect the earlier master. */
   readonly failsOver: boolean;
 }
-
-const waitMs = 120_000;
 
 /** Asserts that no send fails and no message is lost. Returns the number of acknowledged messages. */
 export async function moveInTwoWindows({ releases, install, failsOver }: TwoWindows): Promise<number> {
@@ -90,47 +86,3 @@ export async function moveInTwoWindows({ releases, install, failsOver }: TwoWind
 }
 
 const linesOf = (file: string): string[] => readFileSync(file, 'utf8').trim().split('\n').sort();
-
-function pageOf({ written, printed }: DryRun, name: string): string {
-  assert.ok(written.has(name), printed);
-  return String(written.get(name));
-}
-
-/** The preparation compares files, so an exit code of 1 is no failure there. */
-async function prepare(run: DryRun, terminal: Terminal): Promise<void> {
-  const preparation = pageOf(run, 'runbook.md').split('\n## Maintenance window')[0]!;
-  for (const block of blocksOf(preparation)) await paste(block, terminal);
-}
-
-/** Pastes each step once `follow` has shown it, and asserts that `follow` reaches the end without a warning. */
-async function followWindow(
-  run: DryRun,
-  { namesrvAddr }: SampleHosts,
-  terminal: Terminal,
-  isPasted: (block: PastedBlock) => boolean,
-): Promise<void> {
-  await prepare(run, terminal);
-  const runbook = stepsFileSchema.parse(JSON.parse(pageOf(run, 'steps.json')));
-  const log = (line: string) => terminal.log(`follow: ${line.split('\n')[0]}`);
-  const following = followAt(namesrvAddr.split(';'), runbook, { everyMs: 1000, quietMs: 60_000, waitMs, log });
-  const lastShown = () =>
-    Math.max(
-      0,
-      ...following.lines.map((line) => Number(/^Steps? (?:\d+ to )?(\d+) (?:of|is done)/.exec(line)?.[1] ?? 0)),
-    );
-  try {
-    const blocks = blocksOf(pageOf(run, 'window.md')).filter(isPasted);
-    for (const step of groupConsecutive(blocks, ([first], { heading }) => first!.heading === heading)) {
-      const number = /^#### Steps? (\d+)/.exec(step[0]!.heading)?.[1];
-      if (number !== undefined)
-        await until(`follow shows step ${number}`, lastShown, (shown) => shown >= Number(number), {
-          deadlineMs: waitMs,
-        });
-      await pasteAll(step, terminal);
-    }
-    const { events, done } = await following.finished();
-    assert.deepEqual({ events, done }, { events: [], done: runbook.steps.length });
-  } finally {
-    await following.end();
-  }
-}

@@ -93,6 +93,16 @@ const commands: readonly Procedure[] = [
     [mqadmin('deleteSubGroup -g Billing -b {address}', 'replicas'), mqadmin('updateSubGroup -g Billing -c {cluster}')],
     [],
   ],
+  [
+    'a NameServer restarts after wipeWritePerm, before the drain',
+    fixed,
+    [
+      mqadmin('wipeWritePerm -b broker-a', 'master of broker-a'),
+      'for: each NameServer, steps: [restart]',
+      'wait: drained, on: group broker-a',
+    ],
+    ['3 endless-wait'],
+  ],
   ['a running slave is promoted', fixed, [update('brokerRole', 'SYNC_MASTER', 'broker-a-s')], ['1 live-promotion']],
   ['a running master becomes asynchronous', fixed, [update('brokerRole', 'ASYNC_MASTER', 'master')], []],
   [

@@ -261,3 +261,8 @@ test('a seeded replica is told to build its queues from the whole log, on the re
   assert.match(await windowOn('5.5.1'), /commitLogRecoverMaxNum=1000000/);
   assert.doesNotMatch(await windowOn('5.3.3'), /commitLogRecoverMaxNum/);
 });
+
+test('a replica that ends with only a part of the log is an open decision', async () => {
+  assert.match((await reviewSteps(elected, refill)).notes, /older messages on pay2-broker.*upgrade\/partial-log/);
+  assert.doesNotMatch((await reviewSteps(elected, resync)).notes, /upgrade\/partial-log/);
+});
