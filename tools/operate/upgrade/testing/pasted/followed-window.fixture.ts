@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { groupConsecutive } from '../../../../base/runs.ts';
 import { until } from '../../../../base/waiting/until.ts';
+import { isManualStep } from '../../follow/decide/step-conditions.ts';
 import { followAt } from '../../follow/followed.fixture.ts';
 import { stepsFileSchema } from '../../runbook/steps-file.ts';
 import type { DryRun } from '../dry-run.fixture.ts';
@@ -20,7 +21,7 @@ export async function prepare(run: DryRun, terminal: Terminal): Promise<void> {
   for (const block of blocksOf(preparation)) await paste(block, terminal);
 }
 
-/** Pastes each step once `follow` has shown it, and asserts that `follow` reaches the end without a warning. */
+/** Pastes each step once `follow` has shown it, and asserts that `follow` sees them all without a warning. */
 export async function followWindow(
   run: DryRun,
   { namesrvAddr }: SampleHosts,
@@ -47,7 +48,9 @@ export async function followWindow(
       await pasteAll(step, terminal);
     }
     const { events, done } = await following.finished();
-    assert.deepEqual({ events, done }, { events: [], done: runbook.steps.length });
+    // `follow` leaves the last steps to the operator if it cannot observe them.
+    const observable = runbook.steps.findLast((step) => !isManualStep(step))!.number;
+    assert.deepEqual({ events, done }, { events: [], done: observable });
   } finally {
     await following.end();
   }
