@@ -180,13 +180,16 @@ test('a sentence that introduces commands is followed by them on the page, also 
   const { written } = await dryRunOf(nightSite(), { from: '4.9.7', to: '5.5.1' });
   const page = ['window.md', 'rollback.md'].map((name) => String(written.get(name))).join('\n');
   const { steps } = JSON.parse(String(written.get('steps.json'))) as StepsFile;
+  const asCall = (line: string) => line.replace(/^ROCKETMQ_HOME=\S+-5\.5\.1 sh \S+/, 'mqadmin_5_5_1');
   const introduced = steps
     .flatMap(({ back, hand }) => [hand, back?.hand ?? [], ...(back?.tasks ?? []).map((task) => task.hand)].flat())
     .flatMap(({ parts }) =>
       parts.flatMap((part, i) => {
         const next = parts[i + 1];
         const isQuery = next?.kind === 'command' && next.readOnly;
-        return part.kind === 'text' && part.text.endsWith(':') && isQuery ? `:\n\`\`\`sh\n${commandLine(next)}` : [];
+        return part.kind === 'text' && part.text.endsWith(':') && isQuery
+          ? `:\n\`\`\`sh\n${asCall(commandLine(next))}`
+          : [];
       }),
     );
   assert.ok(introduced.length > 0);

@@ -169,7 +169,8 @@ export class CheckSubject {
       this.first.role === 'namesrv' && this.runs(this.first) && effectsOf(this.step.action).process === 'starts';
     const isRetired = this.first.role === 'namesrv' && effectsOf(this.step.action).retires;
     const successor = isRetired && this.runningServers.find(({ role, joins }) => role === 'namesrv' && joins);
-    const asked = hasStarted ? this.first : successor;
+    const isListed = !this.first.joins || this.namesrvs.includes(addressOf(this.first));
+    const asked = hasStarted && isListed ? this.first : successor;
     return this.ask(['clusterList', '-n', asked ? addressOf(asked) : this.namesrvs.join(';')]);
   }
 

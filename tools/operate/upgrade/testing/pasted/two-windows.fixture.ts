@@ -53,11 +53,19 @@ export async function moveInTwoWindows({ releases, install, failsOver }: TwoWind
   assert.deepEqual(await releasesInCluster(), [from, from, to, to]);
 
   const present = [...hosts.folders, path.join(hosts.added, 'mq2')];
-  // `follow` makes the checks of this window, whose commands the first window has already shown to work.
-  await followWindow(await dryRun(present, releases), hosts, terminal, (block) => !isCheck(block));
+  // `follow` makes the checks of this window, whose commands the first window has already shown to work. The wait
+  // before the freeze is the operator's.
+  await followWindow(
+    await dryRun(present, releases),
+    hosts,
+    terminal,
+    (block) => !isCheck(block) || block.text.includes('sleep'),
+  );
   assert.deepEqual(await releasesInCluster(), [to, to, to, to]);
   assert.match((await dryRun(present, releases)).printed, /"conclusion": "nothing to do"/);
 
+  // After an election, sends fail until the producer has refreshed its routes.
+  const undisturbed = failsOver ? producer.sends.length : Infinity;
   if (failsOver) {
     const ofGroup = ['-a', hosts.controller, '-c', 'OrdersCluster', '-bn', 'broker-a'];
     await mqadmin('electMaster', ...ofGroup, '-b', '2');
@@ -75,7 +83,13 @@ export async function moveInTwoWindows({ releases, install, failsOver }: TwoWind
   const laterGroups = () => new Set(producer.sends.slice(sentBefore).flatMap(({ brokerName }) => brokerName ?? []));
   await until('both groups take messages', laterGroups, ({ size }) => size === 2, { deadlineMs: 60_000 });
   const sends = [...producer.sends];
-  assert.deepEqual(sends.filter(({ event }) => event === 'failed').slice(0, 5), []);
+  assert.deepEqual(
+    sends
+      .slice(0, undisturbed)
+      .filter(({ event }) => event === 'failed')
+      .slice(0, 5),
+    [],
+  );
   const acknowledged = sends.filter(({ event }) => event === 'acknowledged');
   for (const { group, commitLog } of hosts.brokers) {
     const stored = new Set(keysInCommitLog(commitLog, topic));
