@@ -3,7 +3,7 @@
 import path from 'node:path';
 import escapeRegExp from 'escape-string-regexp';
 import { t } from '../../../../base/text/language.ts';
-import { distinctByJson, type InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { distinctByJson } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { type MqadminLauncher, mqadminLaunchersOf } from '../instruction-text.ts';
 import type { Runbook } from '../runbook.ts';
 import { paragraph, type RunbookBlock, step } from './blocks.ts';
@@ -19,10 +19,9 @@ export function shellFunctionsOf({ steps }: Runbook): ShellFunction[] {
     { hand: entry.rollback, before: entry.rollbackBefore, after: entry.rollbackAfter },
     ...(entry.rollbackTasks ?? []),
   ]);
-  const launchers = work.flatMap(({ hand, before, after }) => [
-    ...hand.flatMap(({ parts }): readonly InstructionPart[] => parts).flatMap(mqadminLaunchersOf),
-    ...[...before, ...after].flatMap((check) => check.launchers ?? []),
-  ]);
+  const parts = work.flatMap(({ hand }) => hand).flatMap((instruction) => instruction.parts);
+  const checks = work.flatMap(({ before, after }) => before.concat(after));
+  const launchers = [...parts.flatMap(mqadminLaunchersOf), ...checks.flatMap((check) => check.launchers ?? [])];
   return [...Map.groupBy(distinctByJson(launchers), nameOf)].flatMap(([name, same]) =>
     same.map(({ line }, i) => ({ name: i === 0 ? name : `${name}_no${i + 1}`, line })),
   );
