@@ -10,4 +10,5 @@ steps:
       - { for: each slave, steps: [stop, { set: { namesrvAddr: '{namesrvs}' } }, start] }
       - { for: each master, steps: [stop, { set: { namesrvAddr: '{namesrvs}' } }, start] }
       - allow writes: replicas
-  - { retire: mq1-namesrv, note: Do this only when no client has the old list of NameServers any more. }
+  - { check: online, note: Give every client the new list of NameServers now. }
+  - retire: mq1-namesrv

@@ -28,7 +28,6 @@ steps:
       - downgrade: replicas
       - { restore: all, on: replicas }
       - start: master
-        noReturn: The epoch files no longer describe the log. To return to controller mode, finish these steps, and plan a new move.
       - start: slaves
       - allow writes: replicas
       - { set leftovers aside: replicas, hand: [{ use: set leftovers aside }] }

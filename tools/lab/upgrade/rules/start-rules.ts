@@ -8,6 +8,7 @@ import { brokerStartRule } from './broker-start-rule.ts';
 import { storeStartRules } from './store-start-rules.ts';
 import type { OrderRule } from './order-rule.ts';
 import { hasKnownIssue } from '../script/release-ranges.ts';
+import { registersWith, runningNamesrvs } from '../state/registrations.ts';
 import { readsOtherStore } from '../state/store-folders.ts';
 import { becomesMasterOnStart } from '../state/transitions.ts';
 import { isConfiguredMaster, roleModeOf } from '../../cluster/cluster-server.ts';
@@ -144,6 +145,21 @@ export const brokerStartRules: readonly OrderRule[] = [
         harm: t`${name} leaves ${group}, so it no longer replicates that group, and consumers lose their offsets in it.`,
         remedy: t`Keep brokerName.`,
       },
+  ),
+  brokerStartRule(
+    'no-nameserver',
+    'A broker starts without a NameServer that it had, and that still runs.',
+    ({ name }, { state }, member) => {
+      const dropped = runningNamesrvs(state).find(
+        (namesrv) => !namesrv.joins && !registersWith(member, namesrv, state),
+      );
+      return (
+        dropped !== undefined && {
+          harm: t`${name} no longer registers with ${dropped.name}, so the clients that ask that NameServer cannot find it.`,
+          remedy: t`Keep ${dropped.name} in namesrvAddr until it is retired.`,
+        }
+      );
+    },
   ),
   brokerStartRule(
     'empty-master',

@@ -18,7 +18,13 @@ import {
   lostConsumerOffsetsRule,
 } from '../rules/store-rules.ts';
 import type { SiteMember } from '../site.ts';
-import { type InstructionParts, type VerbDefinitions, applicableConditions, mqadminQuery } from './verb.ts';
+import {
+  type InstructionParts,
+  type VerbDefinitions,
+  applicableConditions,
+  epochsGivenUp,
+  mqadminQuery,
+} from './verb.ts';
 import type { StepContext } from '../state/step-context.ts';
 import { assert } from '../../../../reference-impl/base/assert.ts';
 import { setAsideSuffix, setLeftoversAside } from '../stores/leftovers.ts';
@@ -234,6 +240,7 @@ export const storeVerbs: VerbDefinitions<StoreVerb> = {
     run: async (member) => `${member.name}: ${await setLeftoversAside(member)} files set aside`,
     instruction: () => ['Rename {epochFile}, its .bak file, and brokerIdentity in {store}.'],
     rules: [runningEpochsRule],
+    noReturn: (step) => epochsGivenUp(step, () => true),
   },
 };
 

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import type { Role } from '../../settings/role.ts';
 import type { VerbArguments, PlanAction, PlanVerb } from '../action.ts';
 import type { Condition } from '../conditions/condition.ts';
@@ -81,5 +82,15 @@ export const areGroupsFullyUp = (step: StepContext) =>
   step.groups.every((group) =>
     step.state.site.replicas(group).every((replica) => replica.joins || step.state.runs(replica)),
   );
+
+/** Why a step cannot be undone if it parts a log of controller mode from its epochs, as `parts` says for each member. */
+export function epochsGivenUp(
+  { members, state }: StepContext,
+  parts: (member: SiteMember) => boolean,
+): string | undefined {
+  return members.some((member) => state.of(member).needsEpochs && parts(member))
+    ? t`The epoch files no longer describe the log. To return to controller mode, finish these steps, and plan a new move.`
+    : undefined;
+}
 
 export const mqadminQuery = (...args: string[]) => ({ read: ['mqadmin', ...args] });

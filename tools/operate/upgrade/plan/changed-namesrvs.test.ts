@@ -16,10 +16,10 @@ test('an added NameServer starts, and every broker then lists it', async () => {
   assert.equal(listIn(run), '10.20.1.11:9876;10.20.1.13:9876;10.20.1.15:9876');
 });
 
-test('a replaced NameServer leaves the brokers, once its successor lists them', async () => {
+test('a replaced NameServer keeps its brokers, and is retired once its successor lists them', async () => {
   const run = await dryRun([presentCluster], { ...options, plan: replacingNamesrv });
   assert.deepEqual([resultOf(run).conclusion, rulesOf(run)], ['after changes', []]);
-  assert.equal(listIn(run), '10.20.1.13:9876;10.20.1.15:9876');
+  assert.equal(listIn(run), '10.20.1.11:9876;10.20.1.13:9876;10.20.1.15:9876');
   const [earlier, retirement] = String(run.written.get('window.md')).split(/^#### .* Retire /m);
   assert.deepEqual(new Set(earlier!.match(/(?<=topicRoute -n )\S+/g)), new Set(['10.20.1.11:9876', '10.20.1.13:9876']));
   assert.match(retirement!, /clusterList -n 10\.20\.1\.15:9876 .*"online"/);
@@ -32,14 +32,15 @@ test('a plan must make every broker register with a NameServer that stays', asyn
     writeFileSync(plan, `steps: [${steps.map((step) => `{ ${step} }`).join()}]`);
     return rulesOf(await dryRun([presentCluster], { ...options, plan }));
   };
-  const repoint = (each: string) => `for: each ${each}, steps: [stop, set: { namesrvAddr: '{namesrvs}' }, start]`;
+  const repoint = (each: string, list = '{namesrvs}') =>
+    `for: each ${each}, steps: [stop, set: { namesrvAddr: '${list}' }, start]`;
   const start = 'start: mq5-namesrv';
   assert.deepEqual(await rulesBrokenBy(start), ['left-unregistered']);
   assert.deepEqual(await rulesBrokenBy(start, repoint('master')), ['left-unregistered']);
   assert.deepEqual(await rulesBrokenBy(start, 'retire: NameServers'), ['no-nameserver']);
-  assert.deepEqual(await rulesBrokenBy(repoint('slave'), repoint('master'), start, 'retire: NameServers'), [
-    'no-nameserver',
-  ]);
+  const [slaves, masters] = ['slave', 'master'].map((each) => repoint(each, '10.20.1.13:9876;10.20.1.15:9876'));
+  assert.deepEqual(await rulesBrokenBy(start, slaves!, masters!, 'retire: mq1-namesrv'), ['no-nameserver']);
+  assert.deepEqual(await rulesBrokenBy(start, 'retire: mq1-namesrv', slaves!, masters!), []);
   assert.deepEqual(await rulesBrokenBy(start, repoint('slave'), repoint('master'), 'retire: NameServers'), []);
 });
 

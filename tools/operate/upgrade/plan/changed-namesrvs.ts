@@ -6,32 +6,33 @@ import { namesrvsOfStep } from './step-namesrvs.ts';
 
 export const isAddedNamesrv = ({ role, joins }: DeployedServer): boolean => role === 'namesrv' && joins;
 
-/** The NameServers that no step retires, including the added ones. */
-function finalNamesrvs({ stages }: UpgradePlan, servers: readonly DeployedServer[]): DeployedServer[] {
-  const retired = stages.flatMap((stage) =>
-    stage.steps.flatMap((step) => (effectsOf(step.do).retires ? namesrvsOfStep(stage, step, servers) : [])),
-  );
-  return servers.filter((server) => server.role === 'namesrv' && !retired.includes(server));
-}
+const retiredBy = (stage: PlanStage, step: PlanStep, servers: readonly DeployedServer[]): DeployedServer[] =>
+  effectsOf(step.do).retires ? namesrvsOfStep(stage, step, servers) : [];
 
 const listOf = (namesrvs: readonly DeployedServer[]): string => namesrvs.map(({ address }) => address).join(';');
 
 /** The list for commands: the NameServers that know every broker from the first step to the last, or else all. */
-export function namesrvAddrOfCommands(plan: UpgradePlan, servers: readonly DeployedServer[]): string {
-  const lasting = finalNamesrvs(plan, servers).filter(({ joins }) => !joins);
-  return listOf(lasting.length > 0 ? lasting : servers.filter(({ role }) => role === 'namesrv'));
+export function namesrvAddrOfCommands({ stages }: UpgradePlan, servers: readonly DeployedServer[]): string {
+  const retired = stages.flatMap((stage) => stage.steps.flatMap((step) => retiredBy(stage, step, servers)));
+  const all = servers.filter(({ role }) => role === 'namesrv');
+  const lasting = all.filter((namesrv) => !namesrv.joins && !retired.includes(namesrv));
+  return listOf(lasting.length > 0 ? lasting : all);
 }
 
-/** Makes `{namesrvs}` in a plan's settings list the NameServers that run after its last step. */
-export function withFinalNamesrvs(plan: UpgradePlan, servers: readonly DeployedServer[]): UpgradePlan {
-  const namesrvAddr = listOf(finalNamesrvs(plan, servers));
-  if (namesrvAddr === namesrvAddrOfCommands(plan, servers)) return plan;
-  const filled = (step: PlanStep): PlanStep => {
+/** Makes `{namesrvs}` in a plan's settings list the added NameServers too, and not those that earlier steps retire. */
+export function withChangingNamesrvs(plan: UpgradePlan, servers: readonly DeployedServer[]): UpgradePlan {
+  const ofCommands = namesrvAddrOfCommands(plan, servers);
+  const listed = new Set(servers.filter(({ role }) => role === 'namesrv'));
+  const filled = (stage: PlanStage, step: PlanStep): PlanStep => {
+    for (const retired of retiredBy(stage, step, servers)) listed.delete(retired);
     const { setKeys } = effectsOf(step.do);
-    return setKeys?.namesrvAddr === '{namesrvs}'
-      ? { ...step, do: { verb: 'set', of: { ...setKeys, namesrvAddr } } }
-      : step;
+    const namesrvAddr = listOf([...listed]);
+    if (setKeys?.namesrvAddr !== '{namesrvs}' || namesrvAddr === ofCommands) return step;
+    return { ...step, do: { verb: 'set', of: { ...setKeys, namesrvAddr } } };
   };
-  const withSteps = (stage: PlanStage): PlanStage => ({ ...stage, steps: stage.steps.map(filled) });
+  const withSteps = (stage: PlanStage): PlanStage => ({
+    ...stage,
+    steps: stage.steps.map((step) => filled(stage, step)),
+  });
   return { ...plan, stages: plan.stages.map(withSteps) };
 }

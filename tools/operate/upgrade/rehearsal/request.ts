@@ -36,7 +36,7 @@ import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
 import { resolveNamedTargets, resolveTargets } from '../../../lab/targets/resolve-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
-import { withFinalNamesrvs } from '../plan/changed-namesrvs.ts';
+import { withChangingNamesrvs } from '../plan/changed-namesrvs.ts';
 import { parseGroupOption } from '../plan/difference.ts';
 import { addEmbeddingStep, embedsController } from '../plan/embedded-controllers.ts';
 import { parseNewHome } from '../platforms/new-home.ts';
@@ -200,7 +200,7 @@ export async function resolveRequest(
   const chosen = Object.fromEntries((options.configure ?? []).map((text) => assigned('--configure', text)));
   const isAccepted = (issue: string) => acceptances.some(({ finding }) => finding === upgradeFindingPrefix + issue);
   const configured = addConfigureSteps(withAcceptedIssues(written, isAccepted), upgrade, chosen);
-  const plan = addEmbeddingStep(withFinalNamesrvs(configured, servers), servers);
+  const plan = addEmbeddingStep(withChangingNamesrvs(configured, servers), servers);
   const ownServer = ownServerNoticeOf(from, to, argv);
   if (!options.dryRun && ownServer !== null) assertRunnableOnOwnServer(running, plan, ownServer.command);
   const overrides = Object.fromEntries((options.set ?? []).map((text) => assigned('--set', text)));

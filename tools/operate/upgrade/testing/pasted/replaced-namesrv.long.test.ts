@@ -31,5 +31,5 @@ test('the pasted runbook replaces a NameServer, and follow tracks it', { skip },
   const options = { ...releases, add: [added], host: [`${conf}=127.0.0.1`], plan: replacingNamesrv };
   await followWindow(await dryRun(hosts.folders, options), hosts, terminal, () => true);
   const brokerConf = readFileSync(path.join(hosts.folders[3]!, 'mq4-broker.conf'), 'utf8');
-  assert.equal(/^namesrvAddr=(.*)/m.exec(brokerConf)![1], `${hosts.namesrvAddr.split(';')[1]};127.0.0.1:${port}`);
+  assert.equal(/^namesrvAddr=(.*)/m.exec(brokerConf)![1], `${hosts.namesrvAddr};127.0.0.1:${port}`);
 });
