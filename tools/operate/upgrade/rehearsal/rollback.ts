@@ -8,6 +8,7 @@ import type { WriteGap } from '../../../lab/upgrade/load/write-gaps.ts';
 import { type ElectionTrialResult, runElectionTrial } from '../guarantees/election-trial.ts';
 import type { UserSite } from '../site/user-site.ts';
 import type { RehearsalPhase } from './terminal/progress.ts';
+import { isRunning } from '../../../lab/upgrade/site.ts';
 import { type UpgradeRun, warmUpMessageCount } from '../../../lab/upgrade/upgrade-run.ts';
 
 export interface RollbackResult {
@@ -48,7 +49,8 @@ export async function rehearseRollback(
   let elections: ElectionTrialResult[] | undefined;
   try {
     elections = trial === null ? [] : await endTrial(context, trial);
-    await upgrade.load.awaitFlow(userSite.site.groups(false), warmUpMessageCount);
+    const remaining = userSite.site.groups(false).filter((group) => userSite.site.replicas(group).some(isRunning));
+    await upgrade.load.awaitFlow(remaining, warmUpMessageCount);
   } catch (thrown) {
     if (signal.aborted || trial === null) throw thrown;
     const failure = `it could not begin, because the brokers did not recover from the trial failover. --no-failover skips the trial. ${userSite.withUserPaths(errorText(thrown))}`;
