@@ -44,7 +44,7 @@ function wayBack({ servers, from, to }: UpgradeInput, planFor: PlanFor): string[
   const said = 'An older release is not guaranteed to read data that a newer one has written.';
   if (servers.some(isElectedBroker) && lt(to.rocketmq!, controllersSince))
     return [
-      `${said} To return groups to fixed roles, name the releases as for the upgrade, and pass the brokers' earlier files: --from ${to.name} --to ${from.name} --back-to FOLDER.`,
+      `${said} To roll back to fixed roles, name the releases as for the upgrade, and pass the brokers' earlier files: --from ${to.name} --to ${from.name} --back-to FOLDER.`,
     ];
   if (plan === null) return [`${said} To be able to roll back, back up the stores before an upgrade.`];
   return [

@@ -26,7 +26,7 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
   if (model === undefined) return null;
   const { launch, installation, other } = model;
   const host = server.machine!;
-  const home = newReleaseFolder(installation.home!, context.to);
+  const home = context.newHome ?? newReleaseFolder(installation.home!, context.to);
   const isApart = installation.conf !== null && !isPathWithin(installation.conf, installation.home!);
   const folder = isApart ? path.posix.dirname(installation.conf) : '/etc/rocketmq';
   // Name the file controller.conf, so that hosts can share the same instructions, unless the host has several

@@ -97,6 +97,10 @@ test('a placeholder without quotes in a list of words is refused at its line', a
 });
 
 test('a step that deletes a topic says how the deletion reaches the slaves', async () => {
-  const { markdown } = outputsOf(await runOf('  - mqadmin: deleteTopic -t Probe -c DefaultCluster'));
+  const { markdown } = outputsOf(
+    await runOf(
+      '  - load: off\n  - wait: caught up\n  - mqadmin: deleteTopic -t Probe -c DefaultCluster\n  - load: on',
+    ),
+  );
   assert.match(markdown!, /send the deletion to each slave[^]*mqadmin deleteTopic -t Probe/);
 });

@@ -28,7 +28,10 @@ test('four brokers get a short runbook, with at most 12 blocks besides the check
 
 test('every check and command of a step is in its entry, and in that of its rollback', async () => {
   const { runbook } = await night();
-  const entries = renderMarkdown(runbook).split('\n#### ');
+  const markdown = renderMarkdown(runbook);
+  const definitions = [...markdown.matchAll(/^(\w+)\(\) \{ (.*) "\$@"; \}$/gm)];
+  const expanded = definitions.reduce((text, [, name, line]) => text.replaceAll(`${name} `, `${line} `), markdown);
+  const entries = expanded.split('\n#### ');
   const assertShown = (title: RegExp, number: number, checks: RunbookStep['before'], hand: RunbookStep['hand']) => {
     const entry = entries.find((text) => {
       const [, first, last = first] = title.exec(text) ?? [];
