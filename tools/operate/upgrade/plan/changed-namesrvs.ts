@@ -27,7 +27,8 @@ export function withChangingNamesrvs(plan: UpgradePlan, servers: readonly Deploy
     for (const retired of retiredBy(stage, step, servers)) listed.delete(retired);
     const { setKeys } = effectsOf(step.do);
     const namesrvAddr = listOf([...listed]);
-    if (setKeys?.namesrvAddr !== '{namesrvs}' || namesrvAddr === ofCommands) return step;
+    const isAsGiven = namesrvAddr === ofCommands && !servers.some(isAddedNamesrv);
+    if (setKeys?.namesrvAddr !== '{namesrvs}' || isAsGiven) return step;
     return { ...step, do: { verb: 'set', of: { ...setKeys, namesrvAddr } } };
   };
   const withSteps = (stage: PlanStage): PlanStage => ({
