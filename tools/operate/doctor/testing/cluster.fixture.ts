@@ -116,7 +116,7 @@ export function onHostNetwork({ facts }: ConfFile, more: Partial<Workload> = {})
 export function dledgerBroker(number = 0, keys: Keys = {}, facts: Facts = {}): ConfFile {
   const members = [0, 1, 2].map((i) => `n${i}-10.0.1.${i + 1}:40911`).join(';');
   const dledger = { enableDLegerCommitLog: true, dLegerGroup: 'a', dLegerPeers: members, dLegerSelfId: `n${number}` };
-  return fixedBroker(number, { brokerRole: null, brokerId: null, ...dledger, ...keys }, facts);
+  return fixedBroker(number, { brokerRole: null, brokerId: null, flushDiskType: null, ...dledger, ...keys }, facts);
 }
 
 export const dledgerGroup = (keys: Keys = {}) => [0, 1, 2].map((number) => dledgerBroker(number, keys));
