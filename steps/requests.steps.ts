@@ -13,6 +13,7 @@ Then(
   }),
   async function (this: SwitchlabWorld, who: string, table: DataTable) {
     const exchanges = readRequestTable(table.raw());
-    for (const server of await resolveRunningServers(this.trial, who)) await assertResponses(this.trial, server, exchanges);
+    for (const server of await resolveRunningServers(this.trial, who))
+      await assertResponses(this.trial, server, exchanges);
   },
 );

@@ -2367,8 +2367,6 @@
   "按如下所示编辑 {0}。如果文件中已有同名配置项，请替换那一行："
 "This must print only PASS. After FAIL, prepare the copy of that file again, and repeat this:":
   "此命令必须只输出 PASS。出现 FAIL 时，请重新预备该文件的拷贝，再执行一次："
-"Prepare a copy of {0} for the new release. The number of changed lines must be {1}:":
-  "为新版本预备 {0} 的拷贝。改动的行数必须是 {1}："
 "Prepare a copy of {0}. Only these keys may differ: {1}.":
   "预备 {0} 的拷贝。只有这些配置项可以不同：{1}。"
 "Install the prepared copy of {0}:":
@@ -3483,8 +3481,6 @@
   "{0} 设置了 asyncLearner=true"
 "Without its epochs, {0} cannot tell where its log agrees with the other replicas, so the logs can diverge.":
   "没有 epoch，{0} 无法判断自己的日志与其他副本一致到哪里，日志可能分叉。"
-"Keep the epoch files, or unset enableControllerMode before this step.":
-  "请保留 epoch 文件，或在本步骤之前删除 enableControllerMode。"
 "The controllers no longer know {0}, so it cannot fail over.":
   "Controller 不再有 {0} 的记录，因此它无法主备切换。"
 "Keep the controllers' data.":
@@ -3875,8 +3871,6 @@
   "请保留 brokerName。"
 "{0} registers with no NameServer, so clients cannot find it.":
   "{0} 不向任何 NameServer 注册，客户端找不到它。"
-"Keep namesrvAddr.":
-  "请保留 namesrvAddr。"
 "{0} loses the offsets of its consumer groups, so they repeat or skip messages.":
   "{0} 会丢失各消费者组的位点，消费者会重复或跳过消息。"
 "Keep config/consumerOffset.json.":
@@ -3999,3 +3993,147 @@
   "防止它再次启动。只要还可能回滚，就保留它的存储目录 {store}。"
 "The last messages before a power loss, because DLedger mode ignores flushDiskType, and the sends to {0} do not wait for the disk.":
   "断电前的最后一批消息，因为 DLedger 模式忽略 flushDiskType，发往 {0} 的消息不等待刷盘。"
+"Prepare a copy of {0} that switches the release. The number of changed lines must be {1}:":
+  "预备 {0} 的拷贝，用于切换版本。改动的行数必须是 {1}："
+"This rollback adds a known issue of the old release. {0}":
+  "此次回滚会引入旧版本的一个已知问题。{0}"
+"Step {0} elects a master while its group accepts writes. {1} To rule that out, forbid writes to all replicas before that step.":
+  "第 {0} 步在副本组接受写入时选举 Master。{1} 要排除这种情况，请在该步骤之前禁止向所有副本写入。"
+"The steps of the rollback":
+  "回滚的步骤"
+"In a new shell, first paste the block \"In every new shell\" of the maintenance window.":
+  "在新的 shell 中，请先粘贴维护窗口中“在每个新的 shell 中”的命令块。"
+"In every new shell":
+  "在每个新的 shell 中"
+"Paste this first, on each host. Without it, a block that runs mqadmin stops with \"command not found\".":
+  "请先在每台主机上粘贴这段命令。否则，运行 mqadmin 的命令块会以 \"command not found\" 停止。"
+"Roll back from here, after \"Before the first rollback\"":
+  "从这里回滚（先完成“第一次回滚之前”）"
+"Roll back from here":
+  "从这里回滚"
+"Check that the old release is still in {0}:":
+  "检查旧版本是否仍在 {0}："
+"{0} has enableSplitRegistration=true, so only some routes show the change, and producers keep sending to it.":
+  "{0} 设置了 enableSplitRegistration=true，因此只有部分路由会反映这项改动，生产者会继续向它发送。"
+"Turn split registration off first, with \"mqadmin: updateBrokerConfig -b {address} -k enableSplitRegistration -v false\".":
+  "请先用 \"mqadmin: updateBrokerConfig -b {address} -k enableSplitRegistration -v false\" 关闭分批注册。"
+"{0} becomes master without a restart, and gives new messages the queue offsets of old ones.":
+  "{0} 未经重启就成为 Master，会把旧消息的队列位点分配给新消息。"
+"Stop it, \"set\" brokerRole and brokerId, and start it.":
+  "请停止它，用 \"set\" 设置 brokerRole 和 brokerId，再启动它。"
+"Messages of {0} can still reach a replica after its deletion. That can crash the broker, or bring the deleted messages back after a failover.":
+  "{0} 被删除后，它的消息仍可能到达某个副本。这可能使 Broker 崩溃，或使已删除的消息在故障切换后重新出现。"
+"Stop the producers with \"load: off\", or close the topic with \"mqadmin: updateTopic\" and -p 4. Then add \"wait: caught up\".":
+  "请用 \"load: off\" 停止生产者，或用 \"mqadmin: updateTopic\" 加 -p 4 关闭该 Topic。然后添加 \"wait: caught up\"。"
+"The earlier deletion did not reach {0}. After a failover, its old queues or offsets hide new messages.":
+  "之前的删除没有到达 {0}。故障切换后，它的旧队列或旧位点会掩盖新消息。"
+"Delete on every slave too: a consumer group with deleteSubGroup -b, and a topic in a \"run\" step that calls deleteTopicInBroker of the admin API.":
+  "请在每个 Slave 上也执行删除：消费者组用 deleteSubGroup -b，Topic 则用一个调用管理 API deleteTopicInBroker 的 \"run\" 步骤。"
+"Every broker of {0} runs. A master that is removed stays master, and its SyncStateSet can no longer change.":
+  "{0} 的所有 Broker 都在运行。被移除的 Master 仍是 Master，而且它的 SyncStateSet 无法再改变。"
+"Retire the broker before this step.":
+  "请在本步骤之前下线该 Broker。"
+"Keep {0}, or give its work to another server first.":
+  "请保留 {0}，或先把它的工作交给另一个服务。"
+"After the last step, {0} does not register with {1}, so the clients that ask that NameServer cannot find it.":
+  "最后一步之后，{0} 不向 {1} 注册，因此询问该 NameServer 的客户端找不到它。"
+"Restart every broker with namesrvAddr set to '{namesrvs}', or retire {0}.":
+  "请把每个 Broker 的 namesrvAddr 设为 '{namesrvs}' 并重启，或者下线 {0}。"
+"{0} keeps its epoch file, with which a later move to controller mode can erase its commit log.":
+  "{0} 保留了 epoch 文件，以后再迁移到 Controller 模式时，该文件可能导致它的 CommitLog 被清空。"
+"Add \"set leftovers aside: replicas\" and \"forget group: master\" after this step.":
+  "请在本步骤之后添加 \"set leftovers aside: replicas\" 和 \"forget group: master\"。"
+"After the last step, the controllers have no majority, so {0} cannot fail over.":
+  "最后一步之后，Controller 不足多数，因此 {0} 无法故障切换。"
+"Before this step, restart every broker with a namesrvAddr that lists a NameServer that runs.":
+  "请在本步骤之前重启每个 Broker，并让其 namesrvAddr 列出一个正在运行的 NameServer。"
+"{0} cannot start on 4.x, which has no controllers.":
+  "{0} 无法在 4.x 上启动，该版本没有 Controller。"
+"Leave it on the new release, or retire it.":
+  "请让它留在新版本上，或将它下线。"
+"{0} becomes the fixed master of {1}, but another replica may have been master since. The messages that {2} lacks are lost, and a slave with a longer log stops replicating.":
+  "{0} 成为 {1} 的固定 Master，但其间可能有另一个副本当过 Master。{2} 缺少的消息会丢失，CommitLog 更长的 Slave 会停止复制。"
+"Before the first broker stops, add \"forbid writes: replicas\", \"wait: caught up\" and \"elect: master\".":
+  "请在第一个 Broker 停止之前添加 \"forbid writes: replicas\"、\"wait: caught up\" 和 \"elect: master\"。"
+"{0} leaves with its log, and no step has shown that {1} has all of it.":
+  "{0} 带着它的 CommitLog 离开，而没有步骤表明 {1} 拥有其全部内容。"
+"Forbid writes, and add \"wait: not written\" and \"wait: aligned\" before this step.":
+  "请禁止写入，并在本步骤之前添加 \"wait: not written\" 和 \"wait: aligned\"。"
+"Most replicas of {0} have no log after this step. They can elect one of their own, and the log is lost.":
+  "本步骤之后，{0} 的多数副本没有日志。它们可能从自己当中选出 Leader，日志因此丢失。"
+"Empty one replica at a time, and add \"wait: caught up\" after its start.":
+  "请每次只清空一个副本，并在它启动之后添加 \"wait: caught up\"。"
+"{0} still has its own log and queues, which do not fit the copy.":
+  "{0} 仍有自己的 CommitLog 和队列，它们与拷贝不匹配。"
+"Add \"clear: { except: [config, brokerIdentity] }\" before this step.":
+  "请在本步骤之前添加 \"clear: { except: [config, brokerIdentity] }\"。"
+"{0} starts with the broker id of {1}. The controllers take the two for one broker, so both can be master.":
+  "{0} 会以 {1} 的 Broker id 启动。Controller 会把二者当作同一个 Broker，因此二者可能同时是 Master。"
+"Leave brokerIdentity out of the copy: use \"clear: { except: [brokerIdentity] }\" and \"seed\", or \"delete\" that file before this step.":
+  "请不要复制 brokerIdentity：使用 \"clear: { except: [brokerIdentity] }\" 和 \"seed\"，或在本步骤之前用 \"delete\" 删除该文件。"
+"{0} still has the epochs of an earlier time in controller mode, and can truncate its log.":
+  "{0} 仍有上一次处于 Controller 模式时的 epoch，可能截断自己的 CommitLog。"
+"Before the group enters controller mode again, add \"set leftovers aside: replicas\" and \"forget group: master\".":
+  "请在副本组再次进入 Controller 模式之前添加 \"set leftovers aside: replicas\" 和 \"forget group: master\"。"
+"Keep or copy the epoch file together with the commit log, or unset enableControllerMode before this step.":
+  "请把 epoch 文件与 CommitLog 一起保留或复制，或在本步骤之前删除 enableControllerMode。"
+"{0} gets a new broker id, and the controllers elect only the old ones. {1} can stay without a master.":
+  "{0} 会得到新的 Broker id，而 Controller 只选举旧的 id。{1} 可能一直没有 Master。"
+"Keep brokerIdentity. If the group has left controller mode meanwhile, add \"forget group: master\" before this step.":
+  "请保留 brokerIdentity。如果副本组其间离开过 Controller 模式，请在本步骤之前添加 \"forget group: master\"。"
+"{0} copies the log again, but leaves the older messages out of its queues. Consumers miss them once it is master.":
+  "{0} 会重新复制 CommitLog，但较早的消息不会进入它的队列。它成为 Master 后，消费者会漏掉这些消息。"
+"Remove the queues too: use \"clear: { except: [config, brokerIdentity] }\" and \"seed\".":
+  "请同时删除队列：使用 \"clear: { except: [config, brokerIdentity] }\" 和 \"seed\"。"
+"The controllers can elect {0}, whose log a step has removed or replaced. The other replicas then discard the messages that it lacks.":
+  "Controller 可能选中 {0}，而它的 CommitLog 已被某个步骤删除或替换。其他副本随后会丢弃它缺少的消息。"
+"Start {0} first, in a step of its own.":
+  "请先在单独的步骤中启动 {0}。"
+"{0} started with an empty store, and may have copied only the newest file of the log. Consumers cannot get the older messages from it.":
+  "{0} 以空存储启动过，可能只复制了 CommitLog 的最新文件。消费者无法从它得到较早的消息。"
+"Give {0} the whole log before it starts, with \"{1}\".":
+  "请在 {0} 启动之前用 \"{1}\" 给它完整的 CommitLog。"
+"{0} can become master here. It joins the SyncStateSet before it has its log and its queues, so it can refuse writes or lose messages.":
+  "{0} 可能在此成为 Master。它在拥有 CommitLog 和队列之前就会加入 SyncStateSet，因此可能拒绝写入或丢失消息。"
+"Add \"wait: queues built\" for it before this step.":
+  "请在本步骤之前为它添加 \"wait: queues built\"。"
+"{0} can become master here, before it has copied the topic or the consumer group of the previous step.":
+  "{0} 可能在此成为 Master，而它还没有复制上一步的 Topic 或消费者组。"
+"Add \"wait: topics known\" before this step.":
+  "请在本步骤之前添加 \"wait: topics known\"。"
+"The master of {0} does not wait for {1}. The messages that {2} lacks are lost with this election.":
+  "{0} 的 Master 不等待 {1}。{2} 缺少的消息会随这次选举丢失。"
+"Add \"forbid writes: replicas\" and \"wait: caught up\" before this step.":
+  "请在本步骤之前添加 \"forbid writes: replicas\" 和 \"wait: caught up\"。"
+"{0} is a learner, which no master waits for. The election fails or, if it is unclean, loses messages.":
+  "{0} 是 Learner，没有 Master 会等待它。选举会失败；如果允许选举未同步的副本，则会丢失消息。"
+"Restart it without asyncLearner, and wait until it is in the SyncStateSet.":
+  "请去掉 asyncLearner 后重启它，并等到它进入 SyncStateSet。"
+"Wait for \"caught up\" instead.":
+  "请改为等待 \"caught up\"。"
+"If this shows {0} as MasterAddr, skip the next command:":
+  "如果这里显示 MasterAddr 是 {0}，请跳过下一条命令："
+"Return groups from controller mode to fixed roles":
+  "把副本组从 Controller 模式恢复为固定角色"
+"Each group refuses writes until its earlier master has every message and is master again. Then its brokers restart with their earlier release and settings. The NameServers, the controllers and the other groups stay as they are.":
+  "各副本组拒绝写入，直到原来的 Master 拥有全部消息并重新成为 Master。随后其 Broker 以原来的版本和设置重启。NameServer、Controller 和其他副本组保持不变。"
+"Return the broker group to fixed roles":
+  "把副本组恢复为固定角色"
+"If a replica cannot get in sync, stay in controller mode until you have rebuilt it: see resync-replica in docs/reference/procedures.md.":
+  "如果某个副本无法同步，请留在 Controller 模式，直到重建了该副本：见 docs/reference/procedures.md 中的 resync-replica。"
+"The epoch files no longer describe the log. To return to controller mode, finish these steps, and plan a new move.":
+  "epoch 文件不再与 CommitLog 对应。要回到 Controller 模式，请完成这些步骤，再规划一次新的迁移。"
+"Add NameServers":
+  "添加 NameServer"
+"The new NameServers start. Then each group in turn refuses writes, and its brokers restart with the new list of NameServers. Give clients that list only after the last step.":
+  "先启动新的 NameServer。然后各副本组依次拒绝写入，其 Broker 以新的 NameServer 列表重启。请在最后一步之后才把该列表交给客户端。"
+"Start the new NameServers":
+  "启动新的 NameServer"
+"Register the broker group with the new NameServers":
+  "让副本组向新的 NameServer 注册"
+"Can you do without the older messages on {0}? A replica that starts with an empty store may copy only the newest file of the log, and consumers miss the rest if it becomes master. To rule that out, give it a copy of the master's log before it starts.":
+  "{0} 上可以没有较早的消息吗？以空存储启动的副本可能只复制 CommitLog 的最新文件，它成为 Master 后，消费者会漏掉其余消息。要排除这种情况，请在它启动之前给它一份 Master 的 CommitLog 拷贝。"
+"{0} no longer registers with {1}, so the clients that ask that NameServer cannot find it.":
+  "{0} 不再向 {1} 注册，因此询问该 NameServer 的客户端找不到它。"
+"Keep {0} in namesrvAddr until it is retired.":
+  "在 {0} 下线之前，请把它保留在 namesrvAddr 中。"

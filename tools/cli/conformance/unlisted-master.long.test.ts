@@ -14,7 +14,12 @@ test('the audit waits for the route of a running master while another fault last
       And the NameServer restarts`,
   });
   const options = ['--json', '--no-endings', '--no-confirm'];
-  const { exitCode, stdout, all } = await conformanceIn(folder.path, { 'own.feature': feature }, 'own.feature', ...options);
+  const { exitCode, stdout, all } = await conformanceIn(
+    folder.path,
+    { 'own.feature': feature },
+    'own.feature',
+    ...options,
+  );
   assert.equal(exitCode, 0, all);
   assert.doesNotMatch(stdout, /because no master is running/);
 });

@@ -69,7 +69,8 @@ export function foundBugsList(): string {
 /** The README's bugs that others reported first, each with a link to that report. */
 export function reproducedBugsList(): string {
   const reported = readmeIssues().filter(({ upstream }) => upstream !== undefined);
-  const report = ({ upstream }: KnownIssue) => `[apache/rocketmq#${upstream}](${apacheDocumentUrl(`issue ${upstream}`)})`;
+  const report = ({ upstream }: KnownIssue) =>
+    `[apache/rocketmq#${upstream}](${apacheDocumentUrl(`issue ${upstream}`)})`;
   return reported.map((issue) => `${bugItem(issue)} · ${report(issue)}`).join('\n');
 }
 

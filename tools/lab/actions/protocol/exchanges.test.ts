@@ -45,5 +45,7 @@ test('a response must have the code, the named fields and no further items in a 
   ]);
   assert.deepEqual(faultsOf('refused', '', seen), ['the code is SUCCESS, not a refusal']);
   assert.deepEqual(faultsOf('refused', '', { code: 29 }), []);
-  assert.deepEqual(faultsOf('SUCCESS', '', { code: 17, remark: 'no' }), ['the code is TOPIC_NOT_EXIST (no), not SUCCESS']);
+  assert.deepEqual(faultsOf('SUCCESS', '', { code: 17, remark: 'no' }), [
+    'the code is TOPIC_NOT_EXIST (no), not SUCCESS',
+  ]);
 });

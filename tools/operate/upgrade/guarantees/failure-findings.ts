@@ -27,10 +27,16 @@ export function comparedCostsOf(comparisons: readonly FailureComparison[] = []):
   );
 }
 
-/** Whether messages were lost that the settings protect, or protected before the upgrade, and no entry accepts that. */
-export function hasUnacceptedLoss({ wasSynchronous, after }: ComparedCost, accepted: readonly string[]): boolean {
-  const isAccepted = after.knownIssues.length > 0 && after.knownIssues.every((id) => accepted.includes(id));
-  return (after.hasProtectedLoss && !isAccepted) || (wasSynchronous && after.allowed > 0);
+/** The known issues by which the same failure lost protected messages before the upgrade. */
+const earlierLossesOf = ({ before }: ComparedCost): readonly string[] =>
+  before?.hasProtectedLoss ? before.knownIssues : [];
+
+/** Whether messages were lost that the settings protect or protected, for a cause that is neither old nor accepted. */
+export function hasUnacceptedLoss(cost: ComparedCost, accepted: readonly string[]): boolean {
+  const { wasSynchronous, after } = cost;
+  const settled = [...accepted, ...earlierLossesOf(cost)];
+  const isSettled = after.knownIssues.length > 0 && after.knownIssues.every((id) => settled.includes(id));
+  return (after.hasProtectedLoss && !isSettled) || (wasSynchronous && after.allowed > 0);
 }
 
 /** Whether a check fails without a known issue, and did not fail before the upgrade. */
@@ -39,13 +45,15 @@ export function hasNewFailure({ before, after }: ComparedCost): boolean {
 }
 
 /**
- * Returns the known issues that must be accepted: those that lost messages, and those that the upgrade adds.
+ * Returns the known issues that must be accepted: those that newly lose messages, and those that the upgrade adds.
  * @param present the known issues that the cluster has before the upgrade
  */
-export function issuesToAccept({ before, after }: ComparedCost, present: readonly string[]): string[] {
+export function issuesToAccept(cost: ComparedCost, present: readonly string[]): string[] {
+  const { before, after } = cost;
+  const newLosses = after.knownIssues.filter((id) => !earlierLossesOf(cost).includes(id));
   const old = new Set([...present, ...(before?.knownIssues ?? []), ...(before?.auditIssues ?? [])]);
   const added = (ids: readonly string[]) => ids.filter((id) => !old.has(id));
-  return [...(after.hasProtectedLoss ? after.knownIssues : added(after.knownIssues)), ...added(after.auditIssues)];
+  return [...(after.hasProtectedLoss ? newLosses : added(after.knownIssues)), ...added(after.auditIssues)];
 }
 
 /** The decisions by which an operator has chosen that sends wait for a slave, even if it is down. */

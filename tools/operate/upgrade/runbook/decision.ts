@@ -54,15 +54,17 @@ function issuesOfDisconnection({ knownLosses }: DataLossExposure): string[] {
 /** Returns the names of the risks that the trials of a rehearsal can be expected to show. */
 function foreseenRisks(
   failures: readonly FailureComparison[],
-  { asynchronousGroups }: DataLossExposure,
+  { asynchronousGroups, knownLosses }: DataLossExposure,
   issues: readonly string[],
 ): string[] {
   const replicated = failures.filter(({ after }) => after.replicas > 1);
   const staysAsynchronous = replicated.some(
     ({ groups, before }) => !before?.isSynchronous && groups.some((group) => asynchronousGroups.includes(group)),
   );
+  const elected = replicated.filter(({ after }) => after.mode === 'elected');
+  const isAdded = (id: string) => knownLosses!.some((loss) => loss.id === id && loss.isAdded);
   return [
-    ...(replicated.some(({ after }) => after.mode === 'elected') ? issues : []),
+    ...issues.filter((id) => elected.some(({ before }) => before?.mode !== 'elected' || isAdded(id))),
     ...(staysAsynchronous ? [trialLossRiskName] : []),
   ];
 }

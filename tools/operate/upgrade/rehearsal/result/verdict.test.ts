@@ -345,3 +345,13 @@ test('a rehearsal without evidence for a required check is unfinished', () => {
   expect({ evidence }, 2, 'No', /^Required checks had no evidence: replica-log\.$/m);
   assert.equal(rehearsalOutcomeOf({ ...whole, evidence }), 'unfinished');
 });
+
+test('a known loss blocks only if the same failure did not have it before the upgrade', () => {
+  const outcome = (after: object, before: object) =>
+    rehearsalOutcomeOf({ ...whole, failures: [comparisonWith(after, { before })] });
+  const unexplained = { ...knownLoss, knownIssues: [] };
+  assert.equal(outcome(knownLoss, knownLoss), 'passed');
+  assert.equal(outcome(knownLoss, { knownIssues: ['lone'] }), 'weakened');
+  assert.equal(outcome(knownLoss, { ...knownLoss, knownIssues: ['other'] }), 'weakened');
+  assert.equal(outcome(unexplained, unexplained), 'weakened');
+});

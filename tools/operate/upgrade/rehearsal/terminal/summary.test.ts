@@ -72,8 +72,8 @@ test('a dry run foresees the losses that the trials will show, even if the clust
   const broker = (host: string) =>
     `brokerName=a\nbrokerIP1=${host}\nnamesrvAddr=ns:9876\nenableControllerMode=true\ncontrollerAddr=ctl:9878\nallAckInSyncStateSet=true\n`;
   const pair = { 'a0.conf': broker('mq0'), 'a1.conf': broker('mq1') };
-  const restarted = (release: string) =>
-    dryRunOf(pair, { from: release, to: release, goal: 'restart', verbose: false });
-  assert.ok(entriesOf(await restarted('5.5.1')).includes('lone-master-acknowledges'));
-  assert.ok(!entriesOf(await restarted('5.3.4')).includes('lone-master-acknowledges'));
+  const entriesFrom = async (from: string, goal: string) =>
+    entriesOf(await dryRunOf(pair, { from, to: '5.5.1', goal, verbose: false }));
+  assert.ok((await entriesFrom('5.3.4', 'new-release')).includes('lone-master-acknowledges'));
+  assert.ok(!(await entriesFrom('5.5.1', 'restart')).includes('lone-master-acknowledges'), 'it has that loss already');
 });
