@@ -61,7 +61,7 @@ test('a move to controller mode needs two entries, which can be pasted with thei
   assert.match(screenOf(await canary({ accept })), /^Result: The plan is sound[^]*^Accepted .*\n[^]*upgrade\/flush/m);
 });
 
-test('a dry run foresees the losses that the trials will show, even if the cluster has them already', async () => {
+test('a dry run foresees the losses that the trials will ask to accept', async () => {
   const asynchronous = Object.fromEntries(
     Object.entries(nightSite()).map(([name, text]) => [name, text.replace('=SYNC_MASTER', '=ASYNC_MASTER')]),
   );
