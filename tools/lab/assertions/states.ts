@@ -3,7 +3,6 @@ import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import type { Role } from '../settings/role.ts';
 import {
   controllerModeOnly,
-  failoverModes,
   prerequisites,
   settingPrerequisite,
   subjectKindSets,
