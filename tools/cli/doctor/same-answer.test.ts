@@ -22,7 +22,7 @@ for (const [title, now, isWell] of [
   ],
 ] as const)
   test(`${title}, for scenarios, rehearsals, follow, watch and the doctor`, async () => {
-    const site = { cluster: { observer: { snapshot: () => Promise.resolve(now) } } };
+    const site = { replicas: () => [], namesrvs: [], cluster: { observer: { snapshot: () => Promise.resolve(now) } } };
     const context = {
       site,
       load: { topics: [] },

@@ -5,7 +5,7 @@ import { rehearseRollback } from './rollback.ts';
 
 const contextWith = (awaitFlow: () => Promise<void>) =>
   ({
-    userSite: { site: { groups: () => ['g'] }, withUserPaths: String },
+    userSite: { site: { groups: () => ['g'], replicas: () => [] }, withUserPaths: String },
     upgrade: { load: { awaitFlow } },
     onProgress: () => undefined,
     signal: new AbortController().signal,

@@ -163,13 +163,13 @@ test('every mqadmin command in a plan or check exists and is given valid options
   }
 });
 
-test('the conclusion and the two answers are the boldest lines of a dry run, and the page plays down the path of mqadmin', async () => {
+test('the conclusion, its facts and the two answers are the boldest lines of a dry run, and the page plays down the path of mqadmin', async () => {
   const paths = ['two-hosts-with-accounts', 'new-controllers'];
   const { runbook } = await runbookFor({ paths, plan: 'cluster-to-controller-mode', to: '5.3.1' });
   const page = renderRunbookHtml({ ...runbook, advice: 'Use another release.' });
   assert.match(
     page.match(/(?<=class="verdict">).*/g)!.join('\n'),
-    /^The plan is sound.*\nDoes this procedure.*\nWhat can [^\n]*$/,
+    /^The plan is sound.*\nDoes this procedure.*\nWhat a failure costs.*\nSettings.*\nTo decide.*\nWhat can [^\n]*$/,
   );
   assert.match(page, /<li>broker-a: writes stop at step 9 and resume at step 19\./);
   assert.match(page, /<pre><small>JAVA_HOME=[^<]*\/bin\/<\/small><b>mqadmin clusterList /);

@@ -23,7 +23,7 @@ test('events are placed by their time since the start of the scenario', () => {
     Array.from(html.matchAll(/<b style="left:(\d+)%">(\d+)/g), ([, left, seconds]) => `${seconds} s at ${left}`),
     ['0 s at 0', '5 s at 25', '10 s at 50', '15 s at 75', '20 s at 100'],
   );
-  assert.match(html, /style="left:25%;width:50%" title="5\.00–15\.00 s/);
+  assert.match(html, /style="left:25%;width:50%" data-period="5000 15000" title="5\.00–15\.00 s/);
   assert.match(html, /class="SIGKILL" style="left:75%"/);
 });
 

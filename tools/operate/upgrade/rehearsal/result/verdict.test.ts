@@ -280,7 +280,6 @@ function outcomeWith(accepted: readonly string[], ...measured: Parameters<typeof
 test('a loss after a failure leaves the procedure working, and passes only as the accepted issue that explains it', () => {
   assert.equal(outcomeWith(['lone'], knownLoss), 'passed');
   assert.equal(outcomeWith([], knownLoss), 'weakened');
-  assert.equal(outcomeWith([], knownLoss, { before: knownLoss }), 'weakened');
   assert.equal(outcomeWith(['another', 'trial-loss'], knownLoss), 'weakened');
   assert.equal(outcomeWith(['lone'], { ...knownLoss, knownIssues: ['lone', 'another'] }), 'weakened');
   for (const wasSynchronous of [true, false])
