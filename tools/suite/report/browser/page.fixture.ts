@@ -56,8 +56,8 @@ export interface ShownRow {
 
 /** The rows that the merged log shows, once it is unpacked. */
 export async function shownRows(page: Page, selector = '.row'): Promise<ShownRow[]> {
-  await page.locator('.pane').waitFor();
-  const texts = await page.locator(`.pane ${selector}`).allInnerTexts();
+  await page.locator('.pane:visible').waitFor();
+  const texts = await page.locator(`.pane:visible ${selector}`).allInnerTexts();
   return texts.map((row) => {
     const [second = '', source = '', ...rest] = row.split('\n');
     return { second: Number(second), source, text: rest.join(' ') };

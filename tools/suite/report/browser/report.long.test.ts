@@ -230,7 +230,8 @@ test('the light and dark themes have different backgrounds', { skip }, async () 
 
 test('printing expands every scenario that did not pass', { skip }, async () => {
   await using opened = await open();
-  await opened.page.waitForFunction('document.querySelector(".merged[data-log], noscript") === null');
+  const packed = opened.page.locator('noscript, .merged:not(:has(.pane))');
+  await packed.first().waitFor({ state: 'detached' });
   await opened.page.emulateMedia({ media: 'print' });
   await opened.page.evaluate('dispatchEvent(new Event("beforeprint"))');
   assert.equal(await opened.page.locator('.pane:visible').count(), await opened.page.locator('.merged').count());
