@@ -29,9 +29,9 @@ reports the settings that it was given. A violation counts as detected only if a
 does not hold.
 
 ${violationScore([...latest.values()])} The scenarios were extended for these very violations, so that is no estimate for an unknown
-defect. [Mutants](../measurements.md#what-the-tests-detect) give one.
+defect. [Measurements](../measurements.md#what-the-tests-detect) has one.
 
-No scenario waits much longer than 45 s, so none detects a violation that begins only later.
+None of those scenarios waits much longer than 45 s, so none detects a violation that begins only later.
 
 \`\`\`sh
 npm run conformance -- --planted asyncLearner    # the violations of a setting, of a statement, or one by its name
