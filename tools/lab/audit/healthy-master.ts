@@ -12,23 +12,31 @@ export async function awaitRouteOfHealthyMaster(trial: Trial): Promise<void> {
   const isHealthy = (server: ClusterServer) => server.isRunning && !faults.open.includes(server);
   const namesrvs = trial.servers.filter(({ role }) => role === 'namesrv');
   if (!namesrvs.every(isHealthy) || cluster.network.allLinks.some(({ fault }) => fault !== 'none')) return;
-  const poll = async () => {
-    const listed = await observer.master(group).catch(ignoreUnlessLabBug);
-    return listed === null ? await appointedMaster(trial) : undefined;
+  const unlistedMaster = async () => {
+    if ((await observer.master(group).catch(ignoreUnlessLabBug)) !== null) return null;
+    const master = await actingMaster(trial, isHealthy).catch(ignoreUnlessLabBug);
+    return master?.name ?? null;
   };
   await until(
     'a NameServer lists the running master',
-    poll,
-    (unlisted) => unlisted === undefined || !isHealthy(unlisted),
+    unlistedMaster,
+    (name) => name === null,
     trial.within('online'),
-    (unlisted) => `it did not list ${unlisted!.name}`,
+    (name) => `it did not list ${name}`,
   );
 }
 
-/** The replica that is master by its file, or by the controllers' record. */
-async function appointedMaster(trial: Trial): Promise<ClusterServer | undefined> {
-  if (trial.mode === 'fixed') return trial.replicas[0];
+/** The healthy replica that is master by its file, or that has taken the role which the controllers gave it. */
+async function actingMaster(
+  trial: Trial,
+  isHealthy: (server: ClusterServer) => boolean,
+): Promise<ClusterServer | undefined> {
+  if (trial.mode === 'fixed') return trial.replicas.slice(0, 1).find(isHealthy);
   if (!trial.isElected) return undefined;
-  const record = await trial.observer.record(trial.group).catch(ignoreUnlessLabBug);
-  return trial.replicas.find(({ address }) => address === record?.masterAddress);
+  const record = await trial.observer.record(trial.group);
+  const elected = trial.replicas.filter(isHealthy).find(({ address }) => address === record?.masterAddress);
+  if (elected === undefined) return undefined;
+  // Without a notification, a broker learns of its election only at its next poll.
+  const { epochList } = await trial.observer.epochs(elected.name);
+  return epochList.at(-1)?.epoch === record?.masterEpoch ? elected : undefined;
 }
