@@ -1,12 +1,7 @@
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import type { Role } from '../settings/role.ts';
-import {
-  controllerModeOnly,
-  prerequisites,
-  settingPrerequisite,
-  subjectKindSets,
-} from '../settings/step-traits.ts';
+import { controllerModeOnly, prerequisites, settingPrerequisite, subjectKindSets } from '../settings/step-traits.ts';
 import type { Trial } from '../trial/trial.ts';
 import {
   assertUnreplicatedWithheld,
