@@ -1,4 +1,5 @@
 // Finds the mutants that the scenarios catch. All survivors run together, so they cost one run of the suite.
+import pLimit from 'p-limit';
 import pMap from 'p-map';
 
 export interface Attempt {
@@ -32,14 +33,17 @@ export interface Survivor {
 }
 
 /** A caught mutant is switched off for the next batch. Most are caught early, so later batches are larger. */
-const firstBatchSize = 14;
+const firstBatchSize = 21;
 const batchSizeMax = 140;
-/** A single scenario mostly waits, so several attempts can share the cores. */
-const attemptsAtATime = 4;
+/** A failing scenario mostly waits for its timeout, so many attempts can share the cores. */
+const attemptsAtATime = 8;
+const tracesAtATime = 3;
+const partsOfSuspects = 4;
 
 export class Hunt {
   readonly #options: HuntOptions;
   readonly #reached = new Set<number>();
+  readonly #limit = pLimit(attemptsAtATime);
   #alive: readonly number[];
 
   constructor(options: HuntOptions) {
@@ -51,43 +55,41 @@ export class Hunt {
     const { screen, places, onEvent } = this.#options;
     const calm = await this.#attempt([screen], []);
     if (!isPassed(calm)) throw new Error(`${screen} does not pass without a mutant.`);
-    await pMap(calm.reached, (mutant) => this.#narrow(screen, [mutant]), { concurrency: attemptsAtATime });
-    for (let done = 0; done < places.length;) {
+    await pMap(calm.reached, (mutant) => this.#narrow(screen, [mutant]));
+    const waiting = mixed(places);
+    while (waiting.length > 0) {
+      const done = places.length - waiting.length;
       onEvent({ kind: 'progress', done, total: places.length });
-      const batch = places.slice(done, done + Math.min(firstBatchSize + done, batchSizeMax));
-      await this.#clear(batch);
-      done += batch.length;
+      const batch = waiting.splice(0, Math.min(firstBatchSize + done, batchSizeMax));
+      const { failed, undecided } = await this.#attempt(batch, this.#alive);
+      const open = [...failed.keys(), ...undecided];
+      await pMap(open.splice(0, tracesAtATime), (place) => this.#trace(place));
+      // One mutant often fails many scenarios, so the others run again without those that were just caught.
+      waiting.unshift(...open);
     }
     return this.#alive.map((mutant) => ({ mutant, isReached: this.#reached.has(mutant) }));
-  }
-
-  /** Traces the failures of these scenarios. One mutant often fails many, so the rest run again after each step. */
-  async #clear(places: readonly string[]): Promise<void> {
-    const { failed, undecided } = await this.#attempt(places, this.#alive);
-    const open = [...failed.keys(), ...undecided];
-    // The first and the last are the least likely to have the same cause.
-    const traced = new Set([...open.slice(0, 1), ...open.slice(-1)]);
-    await pMap(traced, (place) => this.#trace(place));
-    if (open.length > traced.size) await this.#clear(open.slice(1, -1));
   }
 
   /** Looks for the mutants that make a scenario fail. */
   async #trace(place: string): Promise<void> {
     const alive = this.#alive;
-    const [again, calm] = await Promise.all([this.#attempt([place], alive), this.#attempt([place], [])]);
-    if (isPassed(again)) return;
-    const suspects = alive.filter((mutant) => again.reached.has(mutant));
-    const isTraced = isPassed(calm) && (await this.#narrowParts(place, suspects));
-    if (!isTraced) this.#options.onEvent({ kind: 'untraced', place });
+    const calm = await this.#attempt([place], []);
+    const suspects = alive.filter((mutant) => calm.reached.has(mutant));
+    if (isPassed(calm) && (await this.#narrowParts(place, suspects))) return;
+    const again = await this.#attempt([place], this.#alive);
+    if (!isPassed(again)) this.#options.onEvent({ kind: 'untraced', place });
   }
 
   async #narrowParts(place: string, suspects: readonly number[]): Promise<boolean> {
-    const parts = Map.groupBy(suspects, (_, index) => index % attemptsAtATime).values();
+    const parts = Map.groupBy(suspects, (_, index) => index % partsOfSuspects).values();
     return (await pMap(parts, (part) => this.#narrow(place, part))).includes(true);
   }
 
   /** Returns whether one of these mutants alone makes the scenario fail. */
-  async #narrow(place: string, suspects: readonly number[]): Promise<boolean> {
+  async #narrow(place: string, mutants: readonly number[]): Promise<boolean> {
+    // Another trace may have caught some of them meanwhile.
+    const suspects = mutants.filter((mutant) => this.#alive.includes(mutant));
+    if (suspects.length === 0) return false;
     const attempt = await this.#attempt([place], suspects);
     if (suspects.length > 1) return !isPassed(attempt) && (await this.#narrowParts(place, suspects));
     const mutant = suspects[0]!;
@@ -99,7 +101,7 @@ export class Hunt {
   }
 
   async #attempt(places: readonly string[], active: readonly number[]): Promise<Attempt> {
-    const result = await this.#options.attempt(places, active);
+    const result = await this.#limit(this.#options.attempt, places, active);
     for (const mutant of result.reached) this.#reached.add(mutant);
     return result;
   }
@@ -107,4 +109,10 @@ export class Hunt {
 
 function isPassed({ failed, undecided }: Attempt): boolean {
   return failed.size + undecided.length === 0;
+}
+
+/** Neighbours fail for the same reason, so each batch takes its scenarios from all features. */
+function mixed(places: readonly string[]): string[] {
+  const stride = Math.ceil(places.length / firstBatchSize);
+  return [...Map.groupBy(places, (_, index) => index % stride).values()].flat();
 }
