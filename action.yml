@@ -17,7 +17,7 @@ inputs:
     description: Seed of traffic and faults.
     default: '1'
   fail-on:
-    description: "new: fail only for what the baseline does not have. loss: also fail for any lost message. Or new,loss. Empty to fail for every failure that `known-failing` does not excuse."
+    description: "new: fail only for what the baseline does not have. loss: also fail for any lost message that the settings protect. Or new,loss. Empty to fail for every failure that `known-failing` does not excuse."
     default: ''
   baseline:
     description: Absolute path of a run's folder or report.json to compare with, or a release. A simulation uses that run's build if this job has it, and otherwise the nearest release. Leave it empty for the nearest release with published results.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/schemas/target.schema.json
-# An example target file, which starts Switchlab's own server as if it were a third party's. See also docs/targets.md.
+# An example target file, which starts the reference server as if it were a third party's. See also docs/targets.md.
 
 # What reports call the server.
 name: wrapped-reference

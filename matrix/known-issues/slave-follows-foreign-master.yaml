@@ -27,7 +27,7 @@ analysis:
     - The master of another group starts at the address of A. B connects to it, and truncates its log.
     - B is elected, because it is still in the SyncStateSet. When A returns, it truncates its log to match.
   fixLimits: >-
-    The handshake has no field for a group, so a fix needs a new frame or a request beside it. Switchlab's own server
+    The handshake has no field for a group, so a fix needs a new frame or a request beside it. The reference server
     [asks the broker at the address](../development/protocol.md#identifying-the-master).
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAClient.java]
 searched: 2027-01-04

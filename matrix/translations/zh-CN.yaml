@@ -787,8 +787,8 @@
   "副本组的副本数至少比必须同步的副本数多一个"
 "Acknowledged messages survive a failover":
   "已确认的消息在主备切换后不丢失"
-"Releases work together, and have no known bug that affects this configuration":
-  "各版本相互兼容，且没有影响此配置的已知缺陷"
+"Releases work together, and have no known issue that affects this configuration":
+  "各版本相互兼容，且没有影响此配置的已知问题"
 "Only slaves connect to the HA port":
   "只有 Slave 连接 HA 端口"
 "The two lists of a jRaft controller name the same members in the same order":
@@ -1197,8 +1197,8 @@
   "第 1 步之前的准备工作：{0}"
 "Continue with \"Verification\" in the runbook:{0}":
   "请继续执行操作手册中的“验证”：{0}"
-"There is no way back, so the upgrade continues although {0}.":
-  "已无法回退，因此升级继续进行，尽管{0}。"
+"No rollback is possible, so the upgrade continues although {0}.":
+  "已无法回滚，因此升级继续进行，尽管{0}。"
 "{0} is now the master, unlike in the rehearsal. {1} is restarted first, so that the group fails over only once.":
   "与演练时不同，现在的 Master 是 {0}。先重启 {1}，这样副本组只需切换一次。"
 "Before step {0}, verify that {1}.":
@@ -2037,8 +2037,8 @@
   "恢复 {0} 的 updateStrategy，并应用清单。"
 "Fill in what is in angle brackets (see \"Open decisions\"), and run{0}: {1}":
   "填写尖括号中的内容（见“待决事项”），然后执行{0}：{1}"
-" A rehearsal on Switchlab's own server cannot show them.":
-  "在 Switchlab 自带的服务端上演练无法暴露这些问题。"
+" A rehearsal on the reference server cannot show them.":
+  "在参考实现上演练无法暴露这些问题。"
 "{0}.{1} The most serious ones follow.":
   "{0}。{1}最严重的如下。"
 "Known issue in {0}: {1}":
@@ -2055,8 +2055,8 @@
   "未能解析"
 "left out":
   "已被略过"
-"Switchlab's own server runs without {0}.":
-  "Switchlab 自带的服务端不使用 {0}。"
+"The reference server runs without {0}.":
+  "参考实现不使用 {0}。"
 "RocketMQ reads its files as ISO-8859-1, so it sees different characters in names such as {0}. The text shows these names as you wrote them. Commands use printf to spell them as RocketMQ sees them, and assume a UTF-8 locale.":
   "RocketMQ 按 ISO-8859-1 读取文件，因此在 {0} 这类名称中看到的是另一些字符。正文按你的写法显示这些名称；命令则用 printf 拼出 RocketMQ 看到的形式，并假定 locale 为 UTF-8。"
 "Start each server as the user who ran it before. A different user has a different home folder, and changes the owner of store files.":
@@ -2067,8 +2067,8 @@
   "角色由 Controller 分配，因此你的 Master 可能与演练时不同。请用 mqadmin getSyncStateSet 查看每个副本组当前的 Master。如果是另一个 Broker，请在每一步（包括回滚）中对调这两个 Broker。"
 " as {0}":
   "（作为 {0}）"
-"This rehearsal runs Switchlab's own server{0}, not Apache RocketMQ. To rehearse with Apache RocketMQ{1}, run:":
-  "本次演练运行的是 Switchlab 自带的服务端{0}，不是 Apache RocketMQ。如需用 Apache RocketMQ 演练{1}，请执行："
+"This rehearsal runs the reference server{0}, not Apache RocketMQ. To rehearse with Apache RocketMQ{1}, run:":
+  "本次演练运行的是参考实现{0}，不是 Apache RocketMQ。如需用 Apache RocketMQ 演练{1}，请执行："
 " (replace YOUR_RELEASE with the release that you run)":
   "（请把 YOUR_RELEASE 换成当前运行的版本）"
 "{0} runs {1}, not {2}":
@@ -2111,8 +2111,8 @@
   "已在本机用 {0} 演练：{1}。"
 "Not rehearsed: {0}.":
   "未演练：{0}。"
-"Switchlab's own server":
-  "Switchlab 自带的服务端"
+"the reference server":
+  "参考实现"
 "{0}, after the rollback":
   "{0}（回滚后）"
 "{0} lost.":
@@ -2591,8 +2591,8 @@
   "是否应为 {0}？"
 "{0} {1} is not a placeholder of this step, so the runbook has it as typed. docs/plans.md lists the placeholders.{2}":
   "{0} {1} 不是本步骤的占位符，因此操作手册原样保留了它。占位符列表见 docs/plans.md。{2}"
-"Switchlab's own server only imitates {0}. To rehearse with Apache RocketMQ, name both releases{1}, for example:":
-  "Switchlab 自带的服务端只是模仿 {0}。要用 Apache RocketMQ 演练，请指定前后两个版本{1}，例如："
+"The reference server only imitates {0}. To rehearse with Apache RocketMQ, name both releases{1}, for example:":
+  "参考实现只是模仿 {0}。要用 Apache RocketMQ 演练，请指定前后两个版本{1}，例如："
 "Which release do you run now? No image tag or start command names it, so the plan, its settings and its risks assume {0}. mqadmin clusterList shows yours. Rehearse again with --from RELEASE.":
   "你现在运行的是哪个版本？镜像标签和启动命令都没有指明，因此方案、配置和风险均假定为 {0}。mqadmin clusterList 可以显示你的版本。请加上 --from RELEASE 重新演练。"
 "Compared with {0}, {1} adds {2}.":

@@ -65,9 +65,9 @@ const program = createCommandParser('campaign')
   .option('--profile <name>', 'timings: compressed, tuned or documented (default: by target; documented with --conf)')
   .option(
     '--name <campaign>',
-    "name of the campaign's folder; an existing campaign is resumed (default: the current time)",
+    "name of the search's folder; an existing search is resumed (default: the current time)",
   )
-  .option('--known-failing <file>', 'the known issues that do not fail the campaign, as in conformance')
+  .option('--known-failing <file>', 'the known issues that do not fail the search, as in conformance')
   .addHelpText(
     'after',
     '\nExit codes: 0 passed, 1 a check failed or messages were lost, 2 inconclusive, 3 usage or setup error.',

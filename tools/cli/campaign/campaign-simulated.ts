@@ -166,7 +166,7 @@ export async function runSimulatedCampaign(
   );
   if (journal.entries.some(({ simulated }) => simulated?.build !== identity))
     throw new SetupError(
-      `The campaign ${options.name} ran on real processes, or with another build, configuration, --faults or list of known issues. Choose another --name.`,
+      `The search ${options.name} ran on real processes, or with another build, configuration, --faults or list of known issues. Choose another --name.`,
     );
   const stop = withTimeLimit(interrupted, options.for * 1000);
   const campaign = {

@@ -66,7 +66,7 @@ export const conformanceProgram = createCommandParser('conformance')
   )
   .option(
     '--target <list>',
-    "what to test: reference (Switchlab's own server), apache:latest, apache:5.5.1,apache:4.9.7, dist:<folder> or a target file",
+    "what to test: reference (the reference server), apache:latest, apache:5.5.1,apache:4.9.7, dist:<folder> or a target file",
     'reference',
   )
   .option(
@@ -129,7 +129,7 @@ export const conformanceProgram = createCommandParser('conformance')
   .option('--seed <number>', 'random seed for the messages and the timing of faults', parsePositiveInteger, 1)
   .option(
     '--parallel <workers>',
-    "scenarios to run in parallel (default: one per CPU, plus five with Switchlab's own server)",
+    "scenarios to run in parallel (default: one per CPU, plus five with the reference server)",
     parsePositiveInteger,
   )
   .option(
@@ -144,7 +144,7 @@ export const conformanceProgram = createCommandParser('conformance')
   )
   .option(
     '--fail-on <conditions>',
-    'new: exit with 1 only for failures that the baseline does not have. loss: also for any lost message. Or new,loss',
+    'new: exit with 1 only for failures that the baseline does not have. loss: also for any lost message that the settings protect. Or new,loss',
     parseGateConditions,
   )
   .option(
@@ -192,7 +192,7 @@ export const conformanceProgram = createCommandParser('conformance')
   .addOption(
     new Option(
       '--lab-defect <name>',
-      "inject a known defect into Switchlab's own server (upper case) or Apache RocketMQ, to check that the tests detect it",
+      "inject a known defect into the reference server (upper case) or Apache RocketMQ, to check that the tests detect it",
     )
       .choices([...labDefectNames, ...apacheDefectNames])
       .hideHelp(),
@@ -200,7 +200,7 @@ export const conformanceProgram = createCommandParser('conformance')
   .addOption(
     new Option(
       '--planted [names]',
-      'mutation test: run features on Switchlab\'s own server, or on an Apache --target, with planted defects, each of which must be detected. "guide", a setting or a statement selects violations of the deployment guide. "mutants" or "mutants:COUNT" draws mutants with --seed',
+      'mutation test: run features on the reference server, or on an Apache --target, with planted defects, each of which must be detected. "guide", a setting or a statement selects violations of the deployment guide. "mutants" or "mutants:COUNT" draws mutants with --seed',
     ).hideHelp(),
   )
   .addOption(

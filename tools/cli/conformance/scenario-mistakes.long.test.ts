@@ -151,7 +151,7 @@ test('general steps mean what they say outside controller mode, and a slave that
   assert.match(resultOf('alone').failure!, /Nothing was compared/);
 });
 
-test('forwarding to another group is not supported by the own server, even without the tag', async () => {
+test('forwarding to another group is not supported by the reference server, even without the tag', async () => {
   const { resultOf } = await run({
     // A run without any supported scenario would be inconclusive.
     supported: [pair],

@@ -39,7 +39,7 @@ export async function proveFindings(
 async function conformance(scenarios: readonly string[], say: (line: string) => void): Promise<RunReport | null> {
   const file = path.join(resultsFolder(), run, 'report.json');
   const startedMs = Date.now();
-  say(`\nRunning on Switchlab's own server: ${scenarios.join(', ')} …`);
+  say(`\nRunning on the reference server: ${scenarios.join(', ')} …`);
   // Send the command's output to standard error, to keep it apart from the findings.
   await execa(
     process.execPath,

@@ -14,7 +14,7 @@ export function readRuleReferences(): ReferenceResolver {
       const found = readRequirements()
         .flatMap(({ requirements }) => requirements)
         .find((requirement) => requirement.id === id);
-      if (found === undefined) throw new Error(`A doctor rule refers to the requirement ${id}, which does not exist.`);
+      if (found === undefined) throw new Error(`A doctor rule refers to the statement ${id}, which does not exist.`);
       return { id, text: found.text, page: found.page, url: apacheDocumentUrl(found.page) };
     },
     scenario: (proof) => scenarioLocationKey(scenarioOfProof(proof)),

@@ -76,7 +76,7 @@ export function rehearse(
   if (!wayBack) args.push('--no-failover', '--no-way-back');
   if (given.length > 0) args.push('--store', ...given);
   if (entries.includes('added')) args.push('--add', 'added');
-  // On Switchlab's own server, the best result is "Not ready yet", with exit code 2.
+  // On the reference server, the best result is "Not ready yet", with exit code 2.
   const options = { env: { INIT_CWD: folder }, detached: true, expectsInconclusive: true };
   const run = startCommand([...script, ...args], options);
   const results = path.join(projectRoot, 'test-results', name);

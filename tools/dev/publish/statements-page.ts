@@ -58,7 +58,7 @@ Apache's guide to deploying controller mode (主备自动切换模式部署) mak
 
 ${totals.join('\n')}
 
-"Reference" is Switchlab's own server. ${aboutPatches}
+"Reference" is the reference server. ${aboutPatches}
 A verdict that names no build applies to all of them.
 Most scenarios shorten the timeouts, and make masters
 wait for their slaves. To get these [verdicts](../results.md#statements)

@@ -24,7 +24,7 @@ export function violationsPage(): string {
 
 *Generated from \`matrix/violations\`.*
 
-Each violation makes Switchlab's own server contradict one [statement of the deployment guide](statements.md). The server still
+Each violation makes the reference server contradict one [statement of the deployment guide](statements.md). The server still
 reports the settings that it was given. A violation counts as detected only if a scenario of \`@guide\` then shows that this very statement
 does not hold.
 

@@ -4,7 +4,7 @@ import type { Settings } from '../../base/input/settings-file.ts';
 import { inheritedRelease, type Target } from '../targets/target.ts';
 
 /**
- * Optional RocketMQ components that a setting turns on. Releases before `since` ignore the setting, and Switchlab's own
+ * Optional RocketMQ components that a setting turns on. Releases before `since` ignore the setting, and the reference
  * server refuses to start with it.
  */
 const optionalParts = [

@@ -46,7 +46,7 @@ const failpointFile = z.strictObject({
   /** The phrase that follows "the master is held" in steps. */
   text: textSchema,
   role: z.enum(roles),
-  /** Whether Switchlab's own server has this failpoint too, by calling `failpoint` with the same name. */
+  /** Whether the reference server has this failpoint too, by calling `failpoint` with the same name. */
   reference: z.boolean(),
   /**
    * The situations in which a server reaches the failpoint. Empty if it is reached in none of the situations defined

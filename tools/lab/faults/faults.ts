@@ -139,7 +139,7 @@ const table = {
   },
   'clock-jump': {
     what: 'has a clock that jumps',
-    how: `its clock jumps ${clockJumpMs / 1000} s ahead, and back when the fault ends; only for Switchlab's own server, or in simulation`,
+    how: `its clock jumps ${clockJumpMs / 1000} s ahead, and back when the fault ends; only for the reference server, or in simulation`,
     isOwn: true,
     ...malfunctionFault({
       own: { file: 'clock', value: clockJumpMs },

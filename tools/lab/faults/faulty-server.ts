@@ -9,9 +9,9 @@ export interface Fault {
   readonly what: string;
   /** A description of the mechanism, for `list faults`. */
   readonly how: string;
-  /** Only Switchlab's own server supports the fault. */
+  /** Only the reference server supports the fault. */
   readonly isOwn?: true;
-  /** The reason why only Switchlab's own server supports the fault, even in simulation. */
+  /** The reason why only the reference server supports the fault, even in simulation. */
   readonly whyOnlyOwn?: string;
   /** The only kind of server that can have the fault. */
   readonly role?: Role;

@@ -6,7 +6,7 @@ export type FailpointOrder = (typeof failpointOrders)[number];
 
 export const failpointDelayMs = 300;
 /**
- * The added time per flush on a slow disk of Switchlab's own server. A new master flushes twice, and must send its next
+ * The added time per flush on a slow disk of the reference server. A new master flushes twice, and must send its next
  * heartbeat within
  * `controllerHeartBeatTimeoutMills`.
  */
@@ -19,7 +19,7 @@ export const flushFailpointNames: readonly string[] = ['flush', 'raft-flush'];
 /** A disk or clock fault that lasts until it is cleared. The fields say how to inject it into each kind of server. */
 export interface DiskOrClockFault {
   /**
-   * Switchlab's own server has the fault while this file exists and contains `value`. See
+   * The reference server has the fault while this file exists and contains `value`. See
    * `reference-impl/base/lab-faults.ts`.
    */
   readonly own: { readonly file: string; readonly value: number };

@@ -16,5 +16,5 @@ export const allCapabilities = Object.keys(capabilities) as Capability[];
 /** The capabilities of every Apache release, and the default for a server that is derived from one. */
 export const rocketmqCapabilities: readonly Capability[] = ['dledger-index-files'];
 
-/** If this environment variable is set, Switchlab's own server declares no capability that adds a check to RocketMQ's. */
+/** If this environment variable is set, the reference server declares no capability that adds a check to RocketMQ's. */
 export const rocketmqChecksVariable = 'SWITCHLAB_ROCKETMQ_CHECKS';

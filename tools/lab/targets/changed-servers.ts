@@ -1,4 +1,4 @@
-// Lets each feature file of a run test its own build of Switchlab's own server. Hundreds of mutation tests then share
+// Lets each feature file of a run test its own build of the reference server. Hundreds of mutation tests then share
 // one runner, whose start takes three times as long as a scenario.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -17,6 +17,6 @@ export function refusedSettings(target: Target, valueOf: (key: string) => string
   return unsupportedBrokerSettings(target.release, valueOf).map(({ key, value, why }) => ({
     key,
     value,
-    why: `Switchlab's own server does not start with this setting: ${why}`,
+    why: `The reference server does not start with this setting: ${why}`,
   }));
 }

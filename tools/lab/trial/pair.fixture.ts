@@ -6,7 +6,7 @@ import { readTopology } from '../settings/topology.ts';
 import { parseTargets } from '../targets/targets.ts';
 import { Trial } from './trial.ts';
 
-/** Starts two replicas of Switchlab's own server, which run until the test ends. */
+/** Starts two replicas of the reference server, which run until the test ends. */
 export async function startPair(
   t: TestContext,
   broker: Settings = {},

@@ -161,7 +161,7 @@ export class ConfFile {
   }
 
   /**
-   * Remarks about lines whose value has no effect, as reported by the configuration parser of Switchlab's own server.
+   * Remarks about lines whose value has no effect, as reported by the configuration parser of the reference server.
    */
   get remarks(): AppliedProperties<KeyTable>['remarks'] {
     return this.#applied.remarks;

@@ -187,7 +187,7 @@ const issueFile = z.strictObject({
     .optional(),
   /** True if the issue depends on a race, so that a passing run proves nothing. */
   sometimes: z.boolean().optional(),
-  /** How Switchlab's own server behaves in the same situation, and which source files implement that. */
+  /** How the reference server behaves in the same situation, and which source files implement that. */
   ownServer: textSchema.optional(),
   note: textSchema.optional(),
 });

@@ -1,7 +1,7 @@
 // matrix/results/<release>.ndjson holds the results of scenarios on one Apache release, one JSON value per line. A line
 // with `run` describes a run, and the lines up to the next such line are its results. If a run is published again, its
 // `run` line is repeated. record-lines.ts describes retractions and corrections. reference.ndjson has the same format,
-// for Switchlab's own server.
+// for the reference server.
 //
 // The results page, the track record, the evidence for each known issue and the comparison in reports are derived from
 // these files.
@@ -141,11 +141,11 @@ export function allRecordedRuns(folder = resultsFolder): readonly RecordedRun[] 
   return cache.get(folder)!;
 }
 
-/** The value that is used as the release in the records of Switchlab's own server. */
+/** The value that is used as the release in the records of the reference server. */
 export const referenceRelease = 'reference';
 
 /**
- * Returns the recorded runs of Switchlab's own server. They are kept separately, because their results do not apply to
+ * Returns the recorded runs of the reference server. They are kept separately, because their results do not apply to
  * Apache's servers.
  */
 export function referenceRuns(folder = resultsFolder): readonly RecordedRun[] {

@@ -52,7 +52,7 @@ export async function runCampaign({
 }: CampaignOptions): Promise<CampaignJournal> {
   const journal = new CampaignJournal(runFolderOf(name));
   if (journal.entries.some(({ simulated }) => simulated))
-    throw new SetupError(`The campaign ${name} is a simulation. Add --simulated, or choose another --name.`);
+    throw new SetupError(`The search ${name} is a simulation. Add --simulated, or choose another --name.`);
   const targets = parseTargets(stage.target);
   const source = new ScheduleSource(space, journal.entries, stage.seed, targets.new.isReference);
   const clusters = parallelismOf(stage, targets).computing;

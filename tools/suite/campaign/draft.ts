@@ -49,8 +49,8 @@ export async function writeBugReportDraft(folder: string, violation: ReproducedV
   const title = (reason.symptom ?? reason.text).replaceAll(/\s+/g, ' ');
   const settings = Object.entries(schedule.settings).map(([key, value]) => [key, maskedSettingValue(key, value)]);
   const feature = [
-    'Feature: Found by a campaign',
-    `  ${reportTitle(report)} reproduced it in ${shown} of ${plays} runs.`,
+    'Feature: Found by a search',
+    `  It was reproduced on ${reportTitle(report)} in ${shown} of ${plays} runs.`,
     '',
     `${scheduleAsScenario({ ...schedule, settings: Object.fromEntries(settings) }, title)}\n`,
   ].join('\n');

@@ -148,7 +148,7 @@ const returns: Readonly<Record<string, (hits: readonly Hit[]) => readonly Hit[]>
 
 /**
  * Generates a schedule, deterministically from the random numbers and weights.
- * @param isOwn whether the target is Switchlab's own server; other servers support fewer faults
+ * @param isOwn whether the target is the reference server; other servers support fewer faults
  */
 export function generateSchedule(
   random: Random,

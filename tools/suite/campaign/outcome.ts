@@ -69,7 +69,7 @@ function missingLines(entries: readonly JournalEntry[], place: (name: string) =>
   if (entries.length === 0) return [];
   const checks = [...new Set(entries.flatMap(({ failed = [] }) => failed))].join(', ');
   return [
-    `Messages were missing in ${countWithNoun(entries.length, 'schedule')}${checks && ` (${checks})`}, and no known issue explains that. They may be lost or only late: run a new campaign on an idle machine.`,
+    `Messages were missing in ${countWithNoun(entries.length, 'schedule')}${checks && ` (${checks})`}, and no known issue explains that. They may be lost or only late: run a new search on an idle machine.`,
     ...entries.flatMap(({ evidence }) => (evidence === undefined ? [] : `   Evidence: ${place(evidence)}`)),
   ];
 }

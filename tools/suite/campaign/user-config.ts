@@ -24,7 +24,7 @@ export function readUserConfig(typed: string): { readonly given: UserConfigParts
   const group = deployment.groups.find(({ replicas }) => inControllerMode(replicas[0]!));
   if (group === undefined)
     throw new SetupError(
-      `${typed}: no broker is in controller mode, which a campaign needs to test failovers. See ${samplePath('production')}.`,
+      `${typed}: no broker is in controller mode, which a search needs to test failovers. See ${samplePath('production')}.`,
     );
   const broker = group.replicas.find((file) => !isLearner(file)) ?? group.replicas[0]!;
   // The built-in groups have DLedger controllers.
@@ -53,7 +53,7 @@ export function readUserConfig(typed: string): { readonly given: UserConfigParts
       `${typed}: running ${group.name} as ${shape}.`,
       ...(differing.length === 0
         ? []
-        : [`Settings that the campaign replaces or leaves out: ${differing.join(', ')}.`]),
+        : [`Settings that the search replaces or leaves out: ${differing.join(', ')}.`]),
       ...(without.length === 0 ? [] : [`Your settings rule out these kinds of messages: ${without.join(', ')}.`]),
     ],
   };

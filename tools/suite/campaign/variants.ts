@@ -24,7 +24,7 @@ export function readConfigVariants(typed: readonly string[]): ConfigVariant[] {
   const variants = typed.map((name) => Object.assign({ name }, readUserConfig(name)));
   const [first, second] = variants;
   if (first !== undefined && isDeepStrictEqual(first.given, second?.given))
-    throw new SetupError(`${first.name} and ${second!.name} do not differ in any setting that a campaign keeps.`);
+    throw new SetupError(`${first.name} and ${second!.name} do not differ in any setting that a search keeps.`);
   return variants;
 }
 

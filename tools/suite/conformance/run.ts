@@ -342,7 +342,7 @@ export function parallelismOf(
 ): { parallel: number; computing: number } {
   if (parallel !== null) return { parallel, computing: parallel };
   // One scenario per core for JVMs: with more, a booting JVM can stall for so long that brokers are declared dead.
-  // Switchlab's own server mostly waits, so it gets more.
+  // The reference server mostly waits, so it gets more.
   if (defaultProfile !== 'compressed') return { parallel: availableParallelism(), computing: availableParallelism() };
   // Polls, heartbeats and traffic continue while a scenario waits for the CPU, so still more parallelism would cost
   // more in total.

@@ -84,7 +84,7 @@ interface Generated {
 
 const planFile = 'failure-plan.json';
 /**
- * The number of parallel clusters of Switchlab's own server. Several fit on a core, because they mostly wait for
+ * The number of parallel clusters of the reference server. Several fit on a core, because they mostly wait for
  * timeouts.
  */
 export const waitingClusters = Math.min(9, 3 * availableParallelism());

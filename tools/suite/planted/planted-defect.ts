@@ -1,4 +1,4 @@
-// Each `matrix/planted/<name>.yaml` describes a small, realistic bug in Switchlab's own server, and the features that
+// Each `matrix/planted/<name>.yaml` describes a small, realistic bug in the reference server, and the features that
 // must detect it. The files in `matrix/planted/apache` describe bugs to plant in Apache RocketMQ, whose code changes
 // are Byteman rules in `<name>.btm`. `npm run conformance -- --planted` runs these mutation tests.
 import { globSync } from 'node:fs';
@@ -31,7 +31,7 @@ const apacheDefectFile = defectFile.extend({ changes: z.array(sourceChange).max(
 export type PlantedDefect = { readonly name: string } & Readonly<z.output<typeof defectFile>>;
 
 const servers = {
-  reference: { folder: path.join(projectRoot, 'matrix/planted'), schema: defectFile, title: "Switchlab's own server" },
+  reference: { folder: path.join(projectRoot, 'matrix/planted'), schema: defectFile, title: "the reference server" },
   apache: { folder: apacheDefectsFolder, schema: apacheDefectFile, title: 'Apache RocketMQ' },
 };
 

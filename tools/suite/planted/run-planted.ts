@@ -39,7 +39,7 @@ const referenceDefectsAtATime = 4;
 
 /** Returns which server's planted defects apply to a target list, and how many defects to run at once. */
 export function plantedDefectSetup(target: string): { readonly server: PlantedServer; readonly atATime: number } {
-  // Switchlab's own server mostly waits, whereas a cluster of JVMs needs a core.
+  // The reference server mostly waits, whereas a cluster of JVMs needs a core.
   return parseTargets(target).new.isReference
     ? { server: 'reference', atATime: referenceDefectsAtATime }
     : { server: 'apache', atATime: availableParallelism() };

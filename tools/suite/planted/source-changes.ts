@@ -1,4 +1,4 @@
-// Replacements in the source of Switchlab's own server. They are applied while it is bundled for a run.
+// Replacements in the source of the reference server. They are applied while it is bundled for a run.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';

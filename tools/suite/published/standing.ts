@@ -42,7 +42,7 @@ export type ScenarioHashes = ReadonlyMap<string, string>;
 export const publishedProfile = 'tuned';
 export const referenceProfile = 'compressed';
 
-/** The current scenario hashes for published runs of Apache's server, and for those of Switchlab's own. */
+/** The current scenario hashes for published runs of Apache's server, and for those of the reference server. */
 export type CurrentHashes = Readonly<Record<'apache' | 'reference', ScenarioHashes>>;
 
 type Outcome = Pick<RecordedResult, 'verdict' | 'loss' | 'missing'>;

@@ -95,7 +95,7 @@ test('the text report prints each failure as its steps with the reason, then the
     /\n\nFAILED {2}a step that fails \(CTL-CMP-02, .*\n {2}✗ When a step fails\n {6}Expected that the step “a step fails” succeeds, but it failed: 2 < 3 & "lost"\.\n {6}Not checked after this failure: the step “it is reported”\.\n {2}- Then it is reported\n[^]*To repeat the first:\n {2}npm run .*--seed 7 tools\/suite\/report\/fixture\/verdicts.feature:17$/,
   );
   assert.match(text, /NOT SUPPORTED\n {2}1 scenario: The target has no such thing\./);
-  assert.match(text, /\n6 scenarios: 1 passed, 3 failed, 1 inconclusive, 1 not supported; Switchlab.*, 1\.5 s\.\n/);
+  assert.match(text, /\n6 scenarios: 1 passed, 3 failed, 1 inconclusive, 1 not supported; the reference server.*, 1\.5 s\.\n/);
   assert.doesNotMatch(text, /\n +at |Failure:|\{"/);
 });
 
@@ -190,7 +190,7 @@ test('the one-sentence summary does not count unsupported scenarios as passed', 
 test("a run's name includes any per-role targets, guest target or planted defect", () => {
   const run = { ...report(results), roles: { broker: 'apache:5.3.3' }, guest: 'apache:5.5.0' };
   assert.equal(reportName(run), 'reference, broker apache:5.3.3, beside apache:5.5.0');
-  assert.match(verboseRun(run), /; Switchlab’s own server, brokers from Apache RocketMQ 5\.3\.3, together with Apache/);
+  assert.match(verboseRun(run), /; the reference server, brokers from Apache RocketMQ 5\.3\.3, together with Apache/);
   assert.equal(reportName({ ...report(results), labDefect: 'X' }), 'reference, broken on purpose by X');
 });
 

@@ -22,7 +22,7 @@ export function proofRunName(planned: PlannedProofRun): string {
 export async function runProof(planned: PlannedProofRun, seed: number, stop: AbortSignal): Promise<RecordedRun> {
   const { issue, release, fixes = [] } = planned;
   const { proof, role } = issue;
-  // Use Switchlab's own server as the old release, because it needs no download and these scenarios start no old
+  // Use the reference server as the old release, because it needs no download and these scenarios start no old
   // server.
   const targets = [
     '--target',

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
 /**
- * Writes a target file that starts each of Switchlab's own servers through a script, and returns its path.
+ * Writes a target file that starts each of the reference servers through a script, and returns its path.
  * @param before the shell commands that precede each start. `$HOME` is the server's folder
  */
 export function scriptedTarget(folder: string, before: string): string {

@@ -25,9 +25,9 @@ const drillCases = casesOf('drill', [
 
 const requirementsCases = casesOf('requirements', [
   {
-    when: 'every requirement is covered',
+    when: 'every statement is covered',
     outcome: 'passed',
-    says: /^Result: Every requirement has a scenario/m,
+    says: /^Result: Every statement has a scenario/m,
     run: () => withAndWithoutJson('requirements.ts', []),
   },
 ]);

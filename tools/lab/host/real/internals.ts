@@ -1,4 +1,4 @@
-// Controls the failpoints, disk and clock of a real process. Switchlab's own server reacts to files in its folder (see
+// Controls the failpoints, disk and clock of a real process. The reference server reacts to files in its folder (see
 // `reference-impl/base/lab-faults.ts`). A JVM reacts to failpoint orders.
 import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -33,7 +33,7 @@ export function realInternals(server: RealServer): ProcessInternals {
       if (faultsFolder !== undefined) return writeFileSync(path.join(faultsFolder, file), String(value));
       if (java === undefined)
         throw new Unsupported(
-          whyOnlyOwn ?? `Only Switchlab's own server supports this fault, and ${name} runs another implementation.`,
+          whyOnlyOwn ?? `Only the reference server supports this fault, and ${name} runs another implementation.`,
         );
       const points = pointsOf(server, java.points);
       for (const point of points) giveOrder(server, point, java.order);

@@ -8,7 +8,7 @@ import type { FaultyProcess } from '../../faults/faulty-server.ts';
 const lastMomentMs = 500;
 
 /**
- * Simulates a power loss of Switchlab's own server: lets it run briefly with a stalled disk, silences it, and undoes
+ * Simulates a power loss of the reference server: lets it run briefly with a stalled disk, silences it, and undoes
  * every write that it had not flushed.
  * @param folder the server's data, and the place for its fault files
  */

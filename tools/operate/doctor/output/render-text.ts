@@ -72,11 +72,11 @@ export function renderText(
           .join('\n');
   });
   const procedures = detailed.flatMap((finding) => finding.procedures);
-  // List the settings that Switchlab's own server ignores. They are valid and so are not findings, but a rehearsal on
+  // List the settings that the reference server ignores. They are valid and so are not findings, but a rehearsal on
   // that server does not test them.
   const lacks = settingsIgnoredByOwnServer(clusters.flatMap(({ files, running }) => (running === null ? files : [])));
   const notRehearsed = lacks.map((setting) => {
-    return wrapWithIndent(`Switchlab's own server ignores ${toPrintableLine(setting)}.`, style.columns, '  ');
+    return wrapWithIndent(`The reference server ignores ${toPrintableLine(setting)}.`, style.columns, '  ');
   });
   const known = findings.some(({ caseName }) => caseName === 'release')
     ? []

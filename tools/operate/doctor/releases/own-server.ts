@@ -2,7 +2,7 @@ import { unimplementedSettingFallback } from '../../../../reference-impl/config/
 import { unsupportedBrokerSettings } from '../../../../reference-impl/config/not-built.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 
-/** The broker settings that Switchlab's own server ignores, with what it does instead. Each is listed once. */
+/** The broker settings that the reference server ignores, with what it does instead. Each is listed once. */
 export function settingsIgnoredByOwnServer(files: readonly ConfFile[]): string[] {
   const lacks = new Map<string, string>();
   for (const file of files) {

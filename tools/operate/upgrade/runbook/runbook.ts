@@ -123,7 +123,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
   };
 }
 
-/** Returns the release that the operator installs. For Switchlab's own server, that is the release it stands in for. */
+/** Returns the release that the operator installs. For the reference server, that is the release it stands in for. */
 function releaseOf({ name, isReference, rocketmq }: Target): string {
   return isReference ? rocketmq! : name.replace(/^apache:/, '');
 }

@@ -29,7 +29,7 @@ export function withPresentReleases(servers: readonly DeployedServer[], from: Ta
     if (named !== null && named === to.rocketmq) return 'to';
     if (named !== null && named === from.rocketmq) return 'from';
     if (from.release !== 'old' || to.release !== 'new') return undefined;
-    // Switchlab's own server stands in for any release of its series.
+    // The reference server stands in for any release of its series.
     if (named !== null) return to.isReference && !named.startsWith('4.') ? 'to' : undefined;
     return isElectedBroker(server) || server.controllerAddress !== null ? 'to' : undefined;
   };

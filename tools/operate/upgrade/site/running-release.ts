@@ -15,7 +15,7 @@ export interface RunningRelease {
 }
 
 /**
- * Infers the running release from the brokers' image tags, start commands or saved files, and returns Switchlab's own
+ * Infers the running release from the brokers' image tags, start commands or saved files, and returns the reference
  * server imitating that release. If they name different releases, the oldest is used. If none names a release, 4.x is
  * assumed, unless a file enables controller mode, which 4.x lacks.
  */
@@ -54,7 +54,7 @@ export function asAssumedRelease(target: Target): Target {
 export const isReleaseAssumed = (target: Target) => 'isAssumed' in target;
 
 /**
- * Throws `SetupError` if the plan depends on behavior of the running release that Switchlab's own server does not
+ * Throws `SetupError` if the plan depends on behavior of the running release that the reference server does not
  * emulate. Such a plan can be printed but not run.
  * @param command the command that rehearses with the real releases
  */
@@ -66,6 +66,6 @@ export function assertRunnableOnOwnServer(
   const emulated = parseOneTarget(`reference:${target.release}`).rocketmq!;
   if (origin === null || satisfies(emulated, plan.from)) return;
   throw new SetupError(
-    `${origin} Switchlab's own server behaves as ${emulated}, and cannot run the plan ${plan.name}. --dry-run prints its steps. To rehearse with the real releases:\n  ${command}`,
+    `${origin} The reference server behaves as ${emulated}, and cannot run the plan ${plan.name}. --dry-run prints its steps. To rehearse with the real releases:\n  ${command}`,
   );
 }

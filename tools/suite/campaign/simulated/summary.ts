@@ -102,7 +102,7 @@ function findingLines(
   const [cluster, ...story] = readStory(path.join(results.folder, folder));
   const state = isExamined
     ? `The shrunk schedule also fails with ${shown} of ${plays} other seeds.`
-    : 'Resume the campaign to shrink it further.';
+    : 'Resume the search to shrink it further.';
   const lines = [
     ...(comparison ?? (shouldShrink(results.entries[0]?.simulated?.origin) ? [state] : [])),
     cluster,

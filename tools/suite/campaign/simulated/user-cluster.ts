@@ -36,7 +36,7 @@ export function readUserCluster(typed: string): {
   if (native !== undefined) {
     const { path, line } = broker.place(native);
     throw new SetupError(
-      `${path}:${line} ${native} needs RocksDB, which is not simulated. Run the campaign without --simulated.`,
+      `${path}:${line} ${native} needs RocksDB, which is not simulated. Run the search without --simulated.`,
     );
   }
   const controllerFiles = isElected ? deployment.controllers : [];

@@ -33,7 +33,7 @@ export function resumeCommand(run: string): string {
 }
 
 /**
- * Identifies the software under test. Switchlab's own server is identified by name only, so editing it does not prevent
+ * Identifies the software under test. The reference server is identified by name only, so editing it does not prevent
  * a resume.
  */
 export function hashOfTargets(request: ConformanceRequest, { all }: Targets): string {

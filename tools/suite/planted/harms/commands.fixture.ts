@@ -20,7 +20,7 @@ const killed = ['--row', 'master killed', '--no-confirm'];
 
 export const lastingCase = 'lasting faults: master killed, lasting';
 
-/** The arguments of `switchlab`. Each runs one cluster of Switchlab's own server, whose master fails. */
+/** The arguments of `switchlab`. Each runs one cluster of the reference server, whose master fails. */
 export const commandLines = {
   scenario: ['conformance', fixture('failover.feature'), '--no-confirm', '--no-endings'],
   matrix: [

@@ -1,4 +1,4 @@
-// The table of harms on live servers: each runner gets a build of Switchlab's own server with one defect.
+// The table of harms on live servers: each runner gets a build of the reference server with one defect.
 import assert from 'node:assert/strict';
 import { suite, test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';

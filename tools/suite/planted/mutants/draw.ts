@@ -1,4 +1,4 @@
-// Draws mutants of Switchlab's own server. Nobody chooses them, so they do not share the blind spots of the tests.
+// Draws mutants of the reference server. Nobody chooses them, so they do not share the blind spots of the tests.
 import { createHash } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// A violation makes Switchlab's own server contradict one statement of the deployment guide. It is data in
+// A violation makes the reference server contradict one statement of the deployment guide. It is data in
 // `matrix/violations`, and is applied to the server that a run starts, never to the sources.
 import path from 'node:path';
 import { z } from 'zod';

@@ -1,4 +1,4 @@
-// The page of a failure: of a loss on Switchlab's own server that this test provokes, and of a recorded loss on
+// The page of a failure: of a loss on the reference server that this test provokes, and of a recorded loss on
 // Apache's.
 import assert from 'node:assert/strict';
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs';

@@ -75,7 +75,7 @@ export function eventMeaning(
 
 type Fields = NonNullable<MergedLogEntry['fields']>;
 
-/** The meanings of log lines from Switchlab's own server, by their `msg` field. `explain` does not read these lines. */
+/** The meanings of log lines from the reference server, by their `msg` field. `explain` does not read these lines. */
 const ownServerMeanings = new Map<unknown, (fields: Fields, nameOf: ReplicaNameLookup) => LogLineMeaning>([
   // `from` and `to` are the start and end of the removed range.
   ['The log is cut to what the master has', ({ from, to }) => truncation(Number(to), Number(from))],

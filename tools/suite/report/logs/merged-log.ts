@@ -41,7 +41,7 @@ export function mergeLogs({ servers, lab, cited }: Sources, troubleMs: number): 
 }
 
 /**
- * Whether an entry can be a key line. A warning counts only if it comes from Switchlab's own server, whose lines have
+ * Whether an entry can be a key line. A warning counts only if it comes from the reference server, whose lines have
  * fields, because Apache's servers log warnings in normal operation.
  */
 function isNotable({ atMs, meaning, level, fields }: MergedLogEntry, troubleMs: number): boolean {

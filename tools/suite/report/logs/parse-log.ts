@@ -13,7 +13,7 @@ const loggerName = /^Rocketmq\w+ - /;
 type ParsedLine = Pick<MergedLogEntry, 'atMs' | 'isCoarse' | 'level' | 'text' | 'fields'>;
 
 /**
- * Parses the JSON lines of Switchlab's own server, and Java's lines with or without a date, in any time zone.
+ * Parses the JSON lines of the reference server, and Java's lines with or without a date, in any time zone.
  * @param startedMs when the process started. The log's first line must be within seven minutes of that time, which
  * determines the zone.
  */

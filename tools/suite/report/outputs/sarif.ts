@@ -7,7 +7,7 @@ import type { RequirementFamily } from '../scenarios/requirements.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { reasonWithSteps } from '../verdict.ts';
 
-const withoutRequirement = { id: 'SCENARIO', shortDescription: { text: 'A scenario that belongs to no requirement' } };
+const withoutRequirement = { id: 'SCENARIO', shortDescription: { text: 'A scenario that belongs to no statement' } };
 const finalAudit = { id: 'AUDIT', shortDescription: { text: 'The final audit of every scenario' } };
 
 /**

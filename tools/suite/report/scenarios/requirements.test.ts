@@ -82,7 +82,7 @@ test('a table of examples without a row tests nothing', () => {
 test('coverage is complete when every requirement has a scenario or a reason', () => {
   const coverage = computeRequirementCoverage(families, taggedScenarios('f.feature', gherkin));
   assert.equal(isCoverageComplete(coverage), true);
-  assert.match(renderCoverage(coverage), /^Result: Every requirement .*\nall: .*\nNot tested: .*\nNext: Run /m);
+  assert.match(renderCoverage(coverage), /^Result: Every statement .*\nall: .*\nNot tested: .*\nNext: Run /m);
   assert.match(renderCoverage(coverage), /3 of 4 have a scenario \(75 %\), .*1 untested with a reason, 0 are MISSING/);
 });
 

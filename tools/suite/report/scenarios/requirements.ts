@@ -184,8 +184,8 @@ export function renderCoverage(coverage: RequirementCoverage, isVerbose = false)
         )
       : [familyTable(coverage), listing(faulty)],
     verdict: isComplete
-      ? 'Every requirement has a scenario, or a reason why it has none.'
-      : `The scenarios and the requirements do not match: see ${listText(toCorrect)}.`,
+      ? 'Every statement has a scenario, or a reason why it has none.'
+      : `The scenarios and the statements do not match: see ${listText(toCorrect)}.`,
     evidence: [...unknown, `all: ${share(all)}`],
     notTested: ['whether the scenarios pass, or detect their defects'],
     next: isComplete
@@ -201,7 +201,7 @@ function familyTable({ families }: RequirementCoverage): string {
     about,
   ]);
   const table = tableLines([['Family', 'With a scenario', 'About'], ...rows]);
-  return [...table, '--verbose lists every requirement and its scenarios.'].join('\n');
+  return [...table, '--verbose lists every statement and its scenarios.'].join('\n');
 }
 
 function listing(covered: readonly CoveredRequirement[]): string {

@@ -43,7 +43,7 @@ export function unacceptedSyncStateSetRequest(
   );
   if (request === undefined) return undefined;
   const asked = request.meaning!.askedSet!.toSorted().join();
-  // Include the record from just before the request, because Switchlab's own server logs its request after the
+  // Include the record from just before the request, because the reference server logs its request after the
   // response, and a poll can come in between.
   const records = [
     controllerRecordAt(timeline, send.brokerName, request.atMs),

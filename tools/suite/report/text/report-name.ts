@@ -42,9 +42,9 @@ const roleTitles: Readonly<Record<string, string>> = {
 };
 
 const ownServers: Readonly<Record<string, string>> = {
-  reference: 'Switchlab’s own server',
-  'reference:new': 'Switchlab’s own server in 5.3.3 mode',
-  'reference:old': 'Switchlab’s own server in 4.9.7 mode',
+  reference: 'the reference server',
+  'reference:new': 'the reference server in 5.3.3 mode',
+  'reference:old': 'the reference server in 4.9.7 mode',
 };
 
 /** Splits a `--target` list, replacing the path of each target file with its title. */

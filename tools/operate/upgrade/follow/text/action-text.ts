@@ -149,7 +149,7 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
       ? []
       : [
           once(
-            deviationMessage(t`There is no way back, so the upgrade continues although ${reasonsText(unmet)}.`),
+            deviationMessage(t`No rollback is possible, so the upgrade continues although ${reasonsText(unmet)}.`),
             'no way back',
           ),
         ]),

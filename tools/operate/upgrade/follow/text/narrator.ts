@@ -126,7 +126,7 @@ export class GuidanceMessageBuilder {
     const done: OperatorMessage = { kind: 'done', text: t`Step ${step.number} is done${took}.${checks.join('')}` };
     if (unmet.length > 0)
       return [
-        deviationMessage(t`There is no way back, so the upgrade continues although ${reasonsText(unmet)}.`),
+        deviationMessage(t`No rollback is possible, so the upgrade continues although ${reasonsText(unmet)}.`),
         done,
       ];
     return isManualStep(step) && checks.length === 0 ? [] : [done];

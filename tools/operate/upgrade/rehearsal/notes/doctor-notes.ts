@@ -19,7 +19,7 @@ export interface DoctorNote {
 export type { UserFiles };
 
 /**
- * Returns notes on the real release's known issues, which a rehearsal on Switchlab's own server cannot show. The most
+ * Returns notes on the real release's known issues, which a rehearsal on the reference server cannot show. The most
  * serious are named.
  */
 export function unrehearsedIssueNotes(files: UserFiles): string[] {
@@ -28,7 +28,7 @@ export function unrehearsedIssueNotes(files: UserFiles): string[] {
   const count = knownIssueCountSummary(after);
   if (!(from.isReference || to.isReference) || count === null) return [];
   const worst = applicableIssuesOf(after).slice(0, 3);
-  const hidden = to.isReference ? t` A rehearsal on Switchlab's own server cannot show them.` : '';
+  const hidden = to.isReference ? t` A rehearsal on the reference server cannot show them.` : '';
   return [
     t`${count.text}.${hidden} The most serious ones follow.`,
     ...worst.map(({ issue }) => t`Known issue in ${releaseRangeText(issue.affected)}: ${titleWithEvidence(issue)}`),

@@ -41,7 +41,7 @@ export function leftOutNotes({ deployment, leftOut }: Pick<DeploymentReading, 'd
 export function notRehearsedNotes({ servers, from, to }: UpgradeInput): string[] {
   if (!from.isReference && !to.isReference) return [];
   return settingsIgnoredByOwnServer(servers.map(({ file }) => file)).map(
-    (setting) => t`Switchlab's own server runs without ${setting}.`,
+    (setting) => t`The reference server runs without ${setting}.`,
   );
 }
 

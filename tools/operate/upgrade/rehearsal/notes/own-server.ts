@@ -3,15 +3,15 @@ import type { Target } from '../../../../lab/targets/target.ts';
 import { isReleaseAssumed } from '../../site/running-release.ts';
 import { rehearsalCommand } from '../command-line.ts';
 
-/** A notice that the rehearsal runs Switchlab's own server, with the command that rehearses Apache RocketMQ instead. */
+/** A notice that the rehearsal runs the reference server, with the command that rehearses Apache RocketMQ instead. */
 export interface OwnServerNotice {
   readonly said: string;
   readonly command: string;
 }
 
 /**
- * Returns the notice that the rehearsal runs Switchlab's own server, or null if neither target is that server.
- * @param example the new release to use in the suggested command, in place of the release that Switchlab's own server
+ * Returns the notice that the rehearsal runs the reference server, or null if neither target is that server.
+ * @param example the new release to use in the suggested command, in place of the release that the reference server
  * imitates
  */
 export function ownServerNoticeOf(
@@ -33,15 +33,15 @@ export function ownServerNoticeOf(
   return {
     said:
       example === undefined || example === to.rocketmq
-        ? t`This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ${guess}, run:`
-        : t`Switchlab's own server only imitates ${to.rocketmq}. To rehearse with Apache RocketMQ, name both releases${guess}, for example:`,
+        ? t`This rehearsal runs the reference server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ${guess}, run:`
+        : t`The reference server only imitates ${to.rocketmq}. To rehearse with Apache RocketMQ, name both releases${guess}, for example:`,
     command: rehearsalCommand([...withoutOwnServer(argv), '--from', running, '--to', next]),
   };
 }
 
 /**
  * Removes from the arguments `--from`, `--to`, and the `compressed` profile, whose timeouts are meant only for
- * Switchlab's own server.
+ * The reference server.
  */
 function withoutOwnServer(argv: readonly string[]): string[] {
   const isDropped = (option: string) => /^--(?:from=|to=|profile=compressed$)/.test(option);

@@ -29,7 +29,7 @@ export interface ReleaseAdvice {
   readonly hazards: string | null;
   /** The text of `hazards`, followed by the settings to change and the measurements. */
   readonly advice: string | null;
-  /** The notice that the rehearsal runs Switchlab's own server; null if it runs only real releases. */
+  /** The notice that the rehearsal runs the reference server; null if it runs only real releases. */
   readonly ownServer: OwnServerNotice | null;
 }
 

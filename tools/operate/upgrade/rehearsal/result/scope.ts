@@ -53,6 +53,6 @@ export function summarizeRehearsedParts(
 }
 
 function serverText({ isReference, name, rocketmq }: Target): string {
-  if (isReference) return t`Switchlab's own server`;
+  if (isReference) return t`the reference server`;
   return name.startsWith('apache:') ? `Apache RocketMQ ${rocketmq}` : name;
 }

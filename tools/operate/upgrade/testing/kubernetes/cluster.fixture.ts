@@ -1,5 +1,5 @@
 // A Kubernetes cluster for running runbooks. `kubectl`, the API server and the controllers are real. The kubelet is
-// simulated, and starts Switchlab's own server for each pod.
+// simulated, and starts the reference server for each pod.
 
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';

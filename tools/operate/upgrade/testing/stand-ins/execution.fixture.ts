@@ -27,7 +27,7 @@ export interface UpgradeToExecute {
   readonly setUp: StandInFactory;
   /** Arguments for `rehearse`, relative to that folder. */
   readonly asked: readonly string[];
-  /** The releases before and after the upgrade. Default: those of Switchlab's own server. */
+  /** The releases before and after the upgrade. Default: those of the reference server. */
   readonly releases?: readonly [from: string, to: string];
   /** Whether masters keep appending after writes are forbidden, because the load includes delayed messages. */
   readonly sendsDelayed?: boolean;

@@ -43,7 +43,7 @@ export interface StandInEnvironment {
 
 export const defaultPorts = { namesrv: 9876, controller: 9878, broker: 10911 } as const;
 
-/** A process of Switchlab's own server that stands in for one of the user's servers. */
+/** A process of the reference server that stands in for one of the user's servers. */
 export class StandInServerProcess {
   readonly member: SiteMember;
   readonly #around: StandInEnvironment;
