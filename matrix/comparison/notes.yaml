@@ -1,8 +1,8 @@
-# Notes on the configurations of docs/reference/comparison.md. They are model-labelled.
+# Notes on the configurations of docs/measurements.md, section "Modes compared". They are model-labelled.
 # After a change, run: node tools/dev/publish/write-pages.ts
 #
 # `trial` is what a language model's own test, with another harness and other sizes, found after one fault. It is null if
-# that test did not have the configuration.
+# that test did not have the configuration. No command repeats that test, and only `releases --json` prints its findings.
 fixed:
   name: 5.5.1, fixed roles
   cost: Sends fail while either broker is down, although consumers can still get a message whose send failed.

@@ -1,4 +1,4 @@
-# What each patch leaves open or costs, in Markdown. A "caution" goes into docs/patches.md, and the rest into docs/reference/patch-series.md.
+# What each patch leaves open or costs, in Markdown. docs/patches.md shows it, and each "caution" under "Known limits".
 # "otherModes" is for a patch that also acts outside controller mode, and says how its cause arises there.
 01-shrink-after-commit:
   caution: >-

@@ -56,7 +56,7 @@ select_patch() (
 
 select_number() (
   cd "$here/series"
-  match=$(printf '%s\n' *.edit | grep "^0*$1-") || fail "There is no patch $1. docs/reference/patch-series.md lists them."
+  match=$(printf '%s\n' *.edit | grep "^0*$1-") || fail "There is no patch $1. docs/patches.md lists them."
   select_patch "$match"
 )
 

@@ -48,5 +48,5 @@ shows:
 note: >-
   The first affected release was derived from the source. So was the size of the loss: it is the headers' share of the last log file, and
   therefore grows with that file, and is larger for small messages. With recheckReputOffsetFromCq=true, 5.5.1 returned every message after the
-  crash (scenario dledger-crash-with-recheck). The setting does not count as proved, because both published runs lost other messages, 4 and 18, when all
-  brokers restarted afterwards. Those losses resemble dledger-leader-reuses-queue-offsets, but count as unexplained.
+  crash (scenario dledger-crash-with-recheck). The setting does not count as proved, because that scenario loses other messages when all
+  brokers restart afterwards. Those losses resemble dledger-leader-reuses-queue-offsets, but count as unexplained.

@@ -27,5 +27,6 @@ shows:
       - { kind: violation, check: [no-acknowledged-loss] }
 note: >-
   Observed on 4.9.7 after the leader was killed and restarted within seconds. The range of releases was derived from the source.
-  In one run of acl-files-groups-survive, such a leader reused an offset just after it had recovered its queue offsets. An append in
-  flight at that moment is suspected, but not proven, so that result stays unexplained.
+  A group of 4.9.7 can also lose messages when all its brokers restart under traffic, as at the end of acl-files-groups-survive. A leader
+  can then reuse an offset just after it has recovered its queue offsets. An append in flight at that moment is suspected, but not proven,
+  so such a result stays unexplained.

@@ -15,7 +15,7 @@ analysis:
     - Leader A appends messages that no follower has, and is killed. B is elected, and acknowledges others at the same queue offsets.
     - A restarts, and queues its whole log. It then replaces the uncommitted end with B's messages.
     - A leaves those out of its queues, because their offsets are taken.
-  fixLimits: The failed run had equal replicas, but an outdated route, which is unexplained. By the source, the rule brings back [an older bug](../reference/known-issues.md#dledger-queues-not-rebuilt-after-crash).
+  fixLimits: With the rule, the scenario can still fail with equal replicas and an outdated route, which is unexplained. By the source, the rule brings back [an older bug](../reference/known-issues.md#dledger-queues-not-rebuilt-after-crash).
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/dledger/DLedgerCommitLog.java]
 introducedBy: 7599
 searched: 2027-01-01

@@ -46,8 +46,7 @@ analysis:
     cd ../..
     ```
 
-    In one run of each on two cores of AMD EPYC, the lone master of 5.5.1 acknowledged 354 messages in 5 s, and all were lost. The core of
-    the patch deletes lines 111 and 112 of `AutoSwitchHAService.java`, which shrink the local set. Sends then time out until the controllers
+    The core of the patch deletes lines 111 and 112 of `AutoSwitchHAService.java`, which shrink the local set. Sends then time out until the controllers
     agree, as on 5.3.3.
 
     The program uses ports 9876, 9878, 10909 to 10912 and 11909 to 11912, all on loopback. Logs and
@@ -111,7 +110,6 @@ audit:
   avoids: [disconnected-master, writes-during-shutdown]
 note: >-
   The measured failovers have the losses on 5.5.1, with and without minInSyncReplicas=2. No network fault is needed: a slave that is
-  elected closes its connection, possibly before the master learns of the election. With such an election forced during a rollback,
-  5.5.1 lost 16 messages and 2 delayed ones, and none with the fix (one run each).
+  elected closes its connection, possibly before the master learns of the election. Such an election can happen during a rollback.
 # The logs of a loss in rollback-of-plan/controllers-out-of-nameservers show that sequence, after heartbeats-skip-returning-controller.
 # That result is published as unexplained, because it does not record which broker lost the messages.

@@ -27,8 +27,8 @@ analysis:
   reproduction: |-
     The window is short, so the scenario holds the send between steps 1 and 3. `replaced-while-locking` holds it longer, and shows the damaged log.
   fixLimits: >-
-    **It closes only part of the race.** It checks the role before the send takes its locks. With all rules, a send that was held at the
-    first lock cost 506 and 496 messages in two runs on 5.5.1.
+    **It closes only part of the race.** It checks the role before the send takes its locks. Even with all rules, a send that is held at the
+    first lock can cost hundreds of messages on 5.5.1.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 searched: 2026-12-30
 proof:
@@ -86,5 +86,4 @@ shows:
     checksBack: 1
     loses: { traits: [edge], atMost: 10 }
 note: >-
-  Without a failpoint, the loss was observed three times, each time one message. On 5.3.3 it happened in 1 of 4 planned switches under
-  traffic on a busy machine.
+  The loss needs no failpoint: a planned switch under traffic on a busy machine can lose a single message in this way.

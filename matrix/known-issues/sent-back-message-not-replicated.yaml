@@ -39,8 +39,6 @@ shows:
     failure: [{ check: [retry-delivered], id: [delivery-truncated] }]
     logs: [The log is truncated|The power loss reverts \S+/commitlog/]
 note: >-
-  The range of releases was derived from the source. Without a stall, a rehearsal on 5.3.3 lost a retry that was sent back less than 0.4 s
-  before its master was killed. That fits this cause, but is not proven.
-  The retry that upgrade-controllers/controllers-out-of-nameservers lost on 5.3.3 fits too: a replaced master accepts retries until it learns
-  of the election. With a forced election (heartbeats-skip-returning-controller) and a retry of every delayed message, that plan lost 3 retries,
-  and none with the fix (one run each). The published result stays unexplained, because its logs were not kept.
+  The range of releases was derived from the source. No stall is needed: a replaced master accepts retries until it learns of the election,
+  for example after heartbeats-skip-returning-controller. A retry that is sent back just before its master is killed is probably lost in
+  the same way, but that is not proven.

@@ -43,8 +43,8 @@ shows:
       - { kind: violation, check: [no-acknowledged-loss, one-master-per-epoch, given-out-stays] }
 note: >-
   On 5.3.3, the source refuses a truncation in the middle of a message. The loss then needs a stranger whose log is empty, as in the scenario, or
-  ends where a message of the slave ends. We ran the workaround on 5.5.1: two masters with different ports exchanged their IP addresses, and
-  no message was lost.
+  ends where a message of the slave ends. On 5.5.1, two masters with different ports exchanged their IP addresses without a loss, which
+  is a single observation.
 audit:
   leavesDamage: true
 ownServer: Asks who is at the address before it truncates or copies (reference-impl/broker/role/master-identity.ts).

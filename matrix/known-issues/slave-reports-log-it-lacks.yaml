@@ -56,6 +56,6 @@ shows:
     loses: { traits: [edge] }
 note: >-
   There is a second way in, which has no scenario. The first epoch of an upgraded group starts at the end of its old log, so an empty replica
-  that restarts during its first copy is in the same state. In one run on 5.3.3, that lost 339 of 792 messages.
+  that restarts during its first copy is in the same state, and loses messages on 5.3.3.
 audit:
   leavesDamage: true

@@ -24,14 +24,15 @@ analysis:
     - C registers with a NameServer that still lists A as master, and gets the replication address of A.
     - C connects to A, and never joins the SyncStateSet of B. With `minInSyncReplicas=2`, B refuses every send while A is away.
   reproduction: |-
-    The scenario depends on timing. The [failover table](../reference/failovers.md) shows the effect on three replicas with default timeouts.
+    The scenario depends on timing. The [measured failovers](../measurements.md#failovers) show the effect on three replicas with default timeouts.
     The stall also occurs on plain 5.5.1 processes without the lab. A paused master's kernel accepts connections, so the slave stays with it
     for the whole pause. If connection attempts time out, as behind a real partition, a later registration gives the slave the new address
     after about a minute. The lab's proxy accepts connections for a disconnected master, and so prolongs that case.
+    `registerNameServerPeriod=10000` shortened the stall on 5.3.3. That is a single observation, which no command repeats.
 
-    The slave's log can also diverge meanwhile. In one run on plain 5.3.3 processes, after `electMaster` under traffic, C kept an
-    unacknowledged message that A had truncated, and went on copying from A. Its log had the master's length, but lacked an acknowledged
-    message. C had not recorded the new epoch. Equal offsets therefore do not show that such a slave is in sync.
+    The slave's log can also diverge meanwhile. After `electMaster` under traffic on 5.3.3, C can keep an unacknowledged message that A
+    has truncated, and go on copying from A. Its log then has the master's length, but lacks an acknowledged message and the new
+    epoch. Equal offsets therefore do not show that such a slave is in sync.
   fixLimits: >-
     The handshake still has no timeout, and a slave still accepts connections from other slaves.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]

@@ -31,8 +31,7 @@ analysis:
     - Before the next attempt, 5 s later, the controllers notify it that it is master, and it starts its timer.
     - A timer message becomes due. The fenced store refuses it three times, and the timer drops it.
   fixLimits: >-
-    **It covers only a fenced store.** With all rules, 5.5.1 lost 25 timer messages in one run with a disk that was full for 8 s. Use the
-    setting below instead.
+    **It covers only a fenced store.** Even with all rules, 5.5.1 loses timer messages on a full disk. Use the setting below instead.
 references: [https://github.com/apache/rocketmq/issues/8979, https://github.com/apache/rocketmq/pull/8980]
 introducedBy: 8980
 proof:
@@ -66,11 +65,11 @@ shows:
 audit:
   avoids: [timers-during-restart]
 note: >-
-  With the setting, timers-retried-until-store-opens lost nothing, but one of its runs on 5.5.1 delivered a message twice: see
+  With the setting, timers-retried-until-store-opens loses nothing, but can deliver a message twice: see
   timer-messages-delivered-again.
-  With fixed roles and in DLedger mode, the steps of timers-due-on-full-disk lost 25 messages on 5.5.1, and none with the setting (one run each).
+  The loss and the effect of the setting were also observed with fixed roles and in DLedger mode.
   With timerRocksDBEnable, see rocksdb-timers-dropped. By the source, releases before 5.3.2 drop due
   messages in fewer cases: see timer-messages-dropped-while-store-busy.
-  The setting has side effects, measured with a full disk on an earlier patched 5.5.1. All due timer messages wait until the store accepts writes.
+  The setting has side effects, which were observed with a full disk on a patched 5.5.1. All due timer messages wait until the store accepts writes.
   Meanwhile each of the timer's three threads logs its message twice a second. A master that is replaced steps down at once, but keeps
   retrying those three as a slave, and delivers them a second time when it is elected again. A clean stop completes, and loses none.

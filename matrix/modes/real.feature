@@ -1,7 +1,7 @@
 Feature: The main simulated results of fixed roles and DLedger, on real processes
   Run it with --target 5.5.1 --profile documented --no-endings. Controller mode has the measured failovers instead.
 
-  Both scenarios fail; README.md in this folder has their results.
+  Both scenarios can lose messages.
 
   Scenario: a master with a fixed role keeps what it acknowledged before a power loss
     Given the topology "./fixed-roles.yaml", with traffic

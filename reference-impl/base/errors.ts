@@ -46,7 +46,7 @@ export const errorHints = {
   MESSAGE_ID_ILLEGAL: "Use the offset message id, which contains the broker's address: 32 or 56 hexadecimal digits.",
   FILTER_ILLEGAL: 'Correct the SQL92 expression. `!=`, `LIKE` and arithmetic are not supported.',
   BODY_MALFORMED: 'The body does not match the command.',
-  NOT_BUILT: "The reference server does not support this part of RocketMQ.",
+  NOT_BUILT: 'The reference server does not support this part of RocketMQ.',
 } as const;
 
 export type ErrorCode = keyof typeof errorHints;

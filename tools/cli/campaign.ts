@@ -63,10 +63,7 @@ const program = createCommandParser('campaign')
     parsePositiveInteger,
   )
   .option('--profile <name>', 'timings: compressed, tuned or documented (default: by target; documented with --conf)')
-  .option(
-    '--name <campaign>',
-    "name of the search's folder; an existing search is resumed (default: the current time)",
-  )
+  .option('--name <campaign>', "name of the search's folder; an existing search is resumed (default: the current time)")
   .option('--known-failing <file>', 'the known issues that do not fail the search, as in conformance')
   .addHelpText(
     'after',

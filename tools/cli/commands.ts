@@ -30,7 +30,7 @@ const main: readonly SwitchlabCommand[] = [
     about: 'tests a release, or a server of your own, against the documentation',
     examples: [
       ['--target 5.5.1 --tags @guide', 'the deployment guide, on a release of Apache RocketMQ'],
-      ['', "all features, on the reference server"],
+      ['', 'all features, on the reference server'],
       ['features/compatibility', 'the compatibility table of old and new releases'],
       ['features/compatibility --target 5.5.1,4.9.7', 'the same, on releases of Apache RocketMQ'],
       ['--target my-target.yaml --tags @CTL-CMP-07', 'one statement, on a server of your own'],
@@ -137,7 +137,7 @@ const testing: readonly SwitchlabCommand[] = [
     script: './campaign.ts',
     about: 'looks for data loss by injecting random faults',
     examples: [
-      ['--for 10m', "on the reference server"],
+      ['--for 10m', 'on the reference server'],
       ['--target apache:5.5.1 --for 2h --seed 7', 'on a release of Apache RocketMQ'],
       ['--conf conf/ --for 1h', 'with your settings: measures data loss and downtime'],
       ['--conf conf/ --against other-conf/ --for 1h', 'compares two configurations'],
@@ -158,7 +158,7 @@ const testing: readonly SwitchlabCommand[] = [
     script: './drill.ts',
     about: 'crash test: kills a broker under load and looks for lost messages',
     examples: [
-      ['--moments 50', "50 kills of the reference broker"],
+      ['--moments 50', '50 kills of the reference broker'],
       ['--target apache:5.5.1 --moments 10 --seed 3', 'a release of Apache RocketMQ, with a different seed'],
     ],
   },
@@ -231,19 +231,19 @@ const running: readonly SwitchlabCommand[] = [
   {
     name: 'mqnamesrv',
     script: `${bin}/mqnamesrv.ts`,
-    about: "runs the reference NameServer",
+    about: 'runs the reference NameServer',
     examples: [[`-c ${sample('namesrv.conf')}`, 'with an embedded controller; ROCKETMQ_HOME must be set']],
   },
   {
     name: 'mqcontroller',
     script: `${bin}/mqcontroller.ts`,
-    about: "runs the reference controller",
+    about: 'runs the reference controller',
     examples: [[`-c ${sample('production/controller-1.conf')}`, 'ROCKETMQ_HOME must be set']],
   },
   {
     name: 'mqbroker',
     script: `${bin}/mqbroker.ts`,
-    about: "runs the reference broker",
+    about: 'runs the reference broker',
     examples: [
       [`-c ${sample('broker-0.conf')}`, 'ROCKETMQ_HOME must be set'],
       ['-m', 'the important settings, and their defaults'],
@@ -264,7 +264,7 @@ const developing: readonly SwitchlabCommand[] = [
   {
     name: 'simulate',
     script: '../../reference-impl/simulation/controllers/run.ts',
-    about: "tests the reference controllers under simulated faults",
+    about: 'tests the reference controllers under simulated faults',
     examples: [
       ['--schedules 10000', 'more fault schedules'],
       ['--seed 4711 --schedules 1', 'repeat one schedule'],

@@ -1,7 +1,7 @@
 const KiB = 1024;
 const MiB = 1024 * KiB;
 
-/** Limits on the input files that users supply. `docs/limits.md` lists them, and a test checks that the two agree. */
+/** Limits on the input files that users supply. A test checks that `docs/reference/doctor.md` lists them. */
 export const inputLimits = {
   /**
    * The maximum size of a `.conf`, `.properties` or `rmq-proxy.json` file, and of a feature, plan, profile, topology or

@@ -89,7 +89,7 @@ export async function runFailovers(
     next:
       lacking > 0
         ? [`${countWithNoun(lacking, 'event')} to go. To resume:`, again]
-        : ['Compare it with docs/reference/failovers.md.'],
+        : ['Compare it with docs/measurements.md#failovers.'],
   };
   console.log(`\n${resultText(result, process.stdout)}`);
   return verdict;

@@ -66,7 +66,7 @@ export const conformanceProgram = createCommandParser('conformance')
   )
   .option(
     '--target <list>',
-    "what to test: reference (the reference server), apache:latest, apache:5.5.1,apache:4.9.7, dist:<folder> or a target file",
+    'what to test: reference (the reference server), apache:latest, apache:5.5.1,apache:4.9.7, dist:<folder> or a target file',
     'reference',
   )
   .option(
@@ -129,7 +129,7 @@ export const conformanceProgram = createCommandParser('conformance')
   .option('--seed <number>', 'random seed for the messages and the timing of faults', parsePositiveInteger, 1)
   .option(
     '--parallel <workers>',
-    "scenarios to run in parallel (default: one per CPU, plus five with the reference server)",
+    'scenarios to run in parallel (default: one per CPU, plus five with the reference server)',
     parsePositiveInteger,
   )
   .option(
@@ -192,7 +192,7 @@ export const conformanceProgram = createCommandParser('conformance')
   .addOption(
     new Option(
       '--lab-defect <name>',
-      "inject a known defect into the reference server (upper case) or Apache RocketMQ, to check that the tests detect it",
+      'inject a known defect into the reference server (upper case) or Apache RocketMQ, to check that the tests detect it',
     )
       .choices([...labDefectNames, ...apacheDefectNames])
       .hideHelp(),

@@ -57,7 +57,7 @@ async function plantMutants(given: string, server: PlantedServer, options: Plant
       `--planted ${given}: give "mutants" alone, or with a count from 1 to 999, such as mutants:10.`,
     );
   if (server !== 'reference')
-    throw new SetupError("Mutants are planted only in the reference server: remove --target.");
+    throw new SetupError('Mutants are planted only in the reference server: remove --target.');
   const { survivors, untraced } = await runMutants(Number(count), options, console.log);
   return exitCodeOf({ outcome: survivors > 0 ? 'failed' : untraced > 0 ? 'undecided' : 'passed' });
 }

@@ -1,7 +1,9 @@
 // An example in a documentation page consists of a marker, the next `sh` block, and the next `text` block, which
 // `renew.ts` fills with the command's output. The marker is:
 //
-//   <!-- recorded: NAME -->   or   <!-- recorded: NAME, last 12 lines -->
+//   <!-- recorded: NAME -->
+//   <!-- recorded: NAME, last 12 lines -->
+//   <!-- recorded: NAME, 3 lines from Result -->
 //
 // Several pages can show the same recording.
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
@@ -15,11 +17,13 @@ export interface DocumentedExample {
   /** The example's shell command, without its comments, which a page may translate. */
   readonly command: string;
   readonly linesMax: number;
+  /** Whether the page shows the lines that begin at `Result:`, instead of the last ones. */
+  readonly startsAtResult: boolean;
   readonly shown: string;
 }
 
 const pattern =
-  /^(<!-- recorded: ([\w-]+)(?:, last (\d+) lines)? -->\n+```sh\n((?:(?!^```)[^])*)^```\n(?:(?!^<!-- recorded)[^])*?^```text\n)([^]*?)^```$/gm;
+  /^(<!-- recorded: ([\w-]+)(?:, last (\d+) lines|, (\d+) lines from Result)? -->\n+```sh\n((?:(?!^```)[^])*)^```\n(?:(?!^<!-- recorded)[^])*?^```text\n)([^]*?)^```$/gm;
 
 export function allExamples(): DocumentedExample[] {
   const pages = globSync(['*.md', 'docs/**/*.md'], { cwd: projectRoot }).sort();
@@ -33,22 +37,37 @@ export function examplesIn(page: string, text: string): DocumentedExample[] {
     found.every((example) => example.index !== index),
   );
   if (stray) throw new SetupError(`${page}: ${stray[0]} must be followed by an sh block and a text block.`);
-  return found.map(([, , name, last = Infinity, command, shown]) => ({
+  return found.map(([, , name, last = Infinity, fromResult, command, shown]) => ({
     page,
     name: name!,
     command: command!.replaceAll(/(?:^| +)# .*/gm, '').trim(),
-    linesMax: Number(last),
+    linesMax: Number(fromResult ?? last),
+    startsAtResult: fromResult !== undefined,
     shown: shown!.trimEnd(),
   }));
 }
 
-export function lastOutputLines(output: string, linesMax: number): string {
-  return output.split('\n').slice(-linesMax).join('\n').replace(/^\n+/, '');
+type Excerpt = Pick<DocumentedExample, 'linesMax' | 'startsAtResult'>;
+
+export function shownOutput(output: string, excerpt: Excerpt): string {
+  return outputFromFirstShownLine(output, [excerpt]).split('\n').slice(0, excerpt.linesMax).join('\n');
 }
 
-export function writeOutputIntoPage({ page, name, linesMax }: DocumentedExample, output: string): void {
+/** Returns the end of an output, from the first line that one of the excerpts shows. */
+export function outputFromFirstShownLine(output: string, excerpts: readonly Excerpt[]): string {
+  const lines = output.split('\n');
+  const resultLine = lines.findLastIndex((line) => line.startsWith('Result:'));
+  const starts = excerpts.map(({ linesMax, startsAtResult }) =>
+    startsAtResult ? resultLine : lines.length - linesMax,
+  );
+  const first = Math.max(0, Math.min(...starts));
+  return lines.slice(first).join('\n').replace(/^\n+/, '');
+}
+
+export function writeOutputIntoPage(example: DocumentedExample, output: string): void {
+  const { page, name } = example;
   const file = path.join(projectRoot, page);
   const filled = (whole: string, opening: string, blockName: string) =>
-    blockName === name ? `${opening}${lastOutputLines(output, linesMax)}\n\`\`\`` : whole;
+    blockName === name ? `${opening}${shownOutput(output, example)}\n\`\`\`` : whole;
   writeFileSync(file, readFileSync(file, 'utf8').replaceAll(pattern, filled));
 }

@@ -2,7 +2,7 @@
 // names, an example that starts servers is run only if it is new, or if its command or wording has changed and its
 // stored results cannot be printed instead.
 import { SetupError } from '../../base/errors.ts';
-import { allExamples, type DocumentedExample, lastOutputLines, writeOutputIntoPage } from './examples.ts';
+import { allExamples, type DocumentedExample, outputFromFirstShownLine, writeOutputIntoPage } from './examples.ts';
 import { phrasesFoundInOutput, phrasesOfProductSource } from './phrases.ts';
 import {
   isRepeatable,
@@ -25,8 +25,8 @@ for (const name of named.length > 0 ? named : examples.keys()) {
     if (shown === undefined)
       throw new SetupError(`No page has the example ${name}. Examples: ${[...examples.keys()].join(', ')}.`);
     const { output, ...run } = await renewed(shown[0]!);
-    // Keep only the lines that some page shows, so that a change in the other lines does not require a new run.
-    const kept = lastOutputLines(output, Math.max(...shown.map(({ linesMax }) => linesMax)));
+    // Drop the lines before those that a page shows, so that a change in them does not require a new run.
+    const kept = outputFromFirstShownLine(output, shown);
     writeRecording(name, { ...run, lines: kept.split('\n'), phrases: phrasesFoundInOutput(kept, product) });
     for (const example of shown) writeOutputIntoPage(example, kept);
   } catch (thrown) {

@@ -1,5 +1,5 @@
 // Replaces the patches and their tests in `matrix/fixes` with the commits of a checkout. See
-// docs/development/patch-series.md.
+// docs/patches.md.
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';

@@ -1,4 +1,4 @@
-// Retracts and corrects published records, and lists those changes for readers.
+// Retracts and corrects published records, and lists those changes.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';

@@ -7,7 +7,6 @@ import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { RecordedSearch } from '../../model/known-issues/searches.ts';
-import { recordedSimulations } from '../../model/known-issues/simulations.ts';
 import { scenarioWith } from '../../suite/conformance/scenario.fixture.ts';
 import { failedStepWith } from '../../suite/report/fixture/failed.ts';
 import { fixtureReport } from '../../suite/report/fixture/run.ts';
@@ -17,7 +16,9 @@ import { insertGeneratedTables } from './pages.ts';
 import { publishableRun } from '../../suite/published/publishable.ts';
 import { unpatchedLossCauses } from '../../model/known-issues/remaining-causes.ts';
 import { compactResult } from '../../suite/published/record.ts';
-import { resultsPage } from './results-page.ts';
+import { buildSections, shownSuiteBuilds } from './build-results.ts';
+import { unpatchedLossesText } from './patch-tables.ts';
+import { searchesTable } from './search-tables.ts';
 import { publishedBuilds } from '../../suite/published/standing.ts';
 import { scenariosWithoutResult, summaryTable } from './summary.ts';
 
@@ -49,9 +50,7 @@ const searchOf = (fields: Partial<RecordedSearch>): RecordedSearch => ({
   cleanRuns: [40],
   ...fields,
 });
-function pageOf(runs: readonly RecordedRun[], searches: readonly RecordedSearch[] = []): string {
-  return resultsPage(hashes, runs, searches);
-}
+const pageOf = (runs: readonly RecordedRun[]) => buildSections(shownSuiteBuilds(hashes, runs));
 const publish = (fields: Partial<RunReport>) =>
   publishableRun(
     {
@@ -104,70 +103,63 @@ test('in every build, a later pass hides no current loss', () => {
   }
 });
 
-test('a result of an edited scenario, or without a hash, is only evidence of its cause', () => {
+test('a result of an edited scenario, or without a hash, does not count', () => {
   for (const hash of ['before', undefined]) {
     const runs = [runOf({}, { ...lost, hash })];
     const published = publishedBuilds(hashes, runs);
     assert.match(summaryTable(published)[2]!, /(\| 0 ){8}\|$/);
     assert.ok(scenariosWithoutResult('5.5.1', published[0]!.standings).includes(scenario));
-    assert.match(pageOf(runs), /lone-master-acknowledges\S* \| earlier \|/);
+    assert.doesNotMatch(pageOf(runs), /lone-master-acknowledges/);
   }
   const isLacking = (result: object) =>
     scenariosWithoutResult('5.5.1', publishedBuilds(hashes, [runOf({}, result)])[0]!.standings).includes(scenario);
   assert.deepEqual([isLacking({}), isLacking({ verdict: 'inconclusive' })], [false, true]);
 });
 
-test('the results page has one row for each cause, and names a loss that has none', () => {
+test('a build has the number of scenarios for each cause, and the command of a loss that has none', () => {
   const lone = { ...lost, issues: ['lone-master-acknowledges', 'silent-slave-stalls-sends'] };
   const results = [
     lone,
     { ...lone, scenario: 'disconnected-master-acknowledges-nothing' },
     { scenario: 'killed-after-truncation', verdict: 'fail', loss: 'yes' },
   ];
-  const [, losses, others] = pageOf([runOf({}, ...results), runOf({ release: '5.3.3' }, {})]).split('\n## ');
-  const rows = losses!.split('\n').filter((line) => line.startsWith('| ['));
-  assert.equal(rows.length, 1);
-  assert.match(rows[0]!, /\| 2 \| unaffected \| `disconnected-master-acknowledges-nothing` \|/);
-  assert.match(losses!, /`killed-after-truncation` on 5\.5\.1, which \*\*lost messages/);
-  assert.match(others!, /silent-slave-stalls-sends.* \| 2 \| not seen \|/);
+  const [failing, passing] = pageOf([runOf({}, ...results), runOf({ release: '5.3.3' }, {})]).split('\n### ');
+  assert.match(failing!, /can lose messages[^[]*\[lone-master-acknowledges\]\S* \(2\)\.\n/);
+  assert.match(failing!, /Other known issues[^[]*\[silent-slave-stalls-sends\]\S* \(2\)\.\n/);
+  assert.match(
+    failing!,
+    /\| failed; \*\*lost data\*\* \| `npm run conformance -- killed-after-truncation --target 5\.5\.1 /,
+  );
+  assert.doesNotMatch(passing!, /known issue/i);
 });
 
-test('a cause that an audit noted does not count as unseen', () => {
-  const ids = ['silent-slave-stalls-sends'];
-  const page = pageOf([runOf({}, { verdict: 'deviates', issues: ids }), runOf({ release: '5.3.3' }, { noted: ids })]);
-  assert.match(page, /silent-slave-stalls-sends.* \| 1 \| noted \|/);
+test('a known loss in one run does not hide an unexplained failure in another', () => {
+  const runs = [runOf({}, lost), runOf({}, { verdict: 'fail' })];
+  assert.match(summaryTable(publishedBuilds(hashes, runs))[2]!, /\| 1 \| 0 \| 0 \| 1 \| 0 \| 0 \| 1 \| 0 \|$/);
+  assert.match(pageOf(runs), /\| failed \| `npm run conformance -- master-replaced\/killed /);
 });
 
-test('the results page lists the losses that have no patch', () => {
-  const section = pageOf([runOf({}, {})])
-    .split('\n## ')
-    .at(-2)!;
-  for (const { id } of unpatchedLossCauses()) assert.ok(section.includes(`[${id}]`), id);
-  assert.doesNotMatch(section, /lone-master-acknowledges/);
+test('a cause that an audit only noted is listed', () => {
+  const page = pageOf([runOf({}, { noted: ['silent-slave-stalls-sends'] })]);
+  assert.match(page, /only noted.*\[silent-slave-stalls-sends\]\S* \(1\)/);
 });
 
-test('the row of a build adds up only its own searches, and names only the settings that all of them had', () => {
+test('the page about the patches lists the losses that have no patch', () => {
+  const text = unpatchedLossesText();
+  for (const { id } of unpatchedLossCauses()) assert.ok(text.includes(`[${id}]`), id);
+  assert.doesNotMatch(text, /lone-master-acknowledges/);
+});
+
+test('the row of a build adds up only its own searches, and counts a partly explained loss as unexplained', () => {
   const loss = { after: ['killed'], issues: ['lone-master-acknowledges'] };
+  const failures = [{ after: [], failed: ['replica-log differs'], issues: [] }];
   const searches = [
-    searchOf({ ...patched, started: '2026-01-02T00:00:00Z', settings: ['a=1', 'b=2'] }),
-    searchOf({ ...patched, losses: [loss], cleanRuns: [32, 7], settings: ['b=2'] }),
+    searchOf({ ...patched, started: '2026-01-02T00:00:00Z', failures }),
+    searchOf({ ...patched, losses: [loss, { ...loss, unexplained: 'timers' }] }),
     searchOf({ ...patched, fixes: fixIds() }),
     searchOf({}),
   ];
-  const page = pageOf([runOf({}, {})], searches);
-  assert.ok(page.includes(`${seriesDigest()} | 2 | 80 | 1 | 0 | 0 | 4 | 0 | 47 |`));
-  assert.match(page, /1 × \[lone-master.*\n- Run with: `b=2`;/);
-});
-
-test('every build shows its diverged replicas and allowed losses, which may be unknown', () => {
-  const failures = [{ after: [], failed: ['replica-log differs'], issues: [], diverged: true as const }];
-  for (const build of [{}, patched]) {
-    const page = (fields: Partial<RecordedSearch>) =>
-      pageOf([runOf({}, {})], [searchOf({ ...build, cleanRuns: [3, 4], ...fields })]);
-    const unknown = [{ after: [], failed: [], issues: [], diverged: 'unknown' as const }];
-    assert.ok(page({ failures: unknown, allowed: 'unknown' }).includes('| 40 | 0 | 1 | unknown | 2 | unknown | 4 |'));
-    assert.match(page({ failures, allowed: 51 }), /\| 40 \| 0 \| 1 \| 1 \| 2 \| 51 \| 4 \|[^]*replica-log differs/);
-  }
+  assert.ok(searchesTable(searches).includes(`${seriesDigest()} | 80 | 4 | 2 | 1 | 1 |`));
 });
 
 test('only the marked blocks of a page are replaced, and a missing marker or table is an error', () => {
@@ -195,7 +187,7 @@ test('no later result hides unexplained missing messages', () => {
     const published = publishedBuilds(hashes, runs);
     assert.notEqual(published[0]!.standings.get(scenario)!.verdict, 'pass');
     assert.match(summaryTable(published)[2]!, /\| 1 \|$/);
-    assert.match(pageOf(runs), /killed` on 5\.5\.1, in which \*\*messages were missing/);
+    assert.match(pageOf(runs), /\*\*messages were missing\*\* \| `npm run conformance -- master-replaced\/killed /);
     assert.ok(!scenariosWithoutResult('5.5.1', published[0]!.standings).includes(scenario));
   }
 });
@@ -208,37 +200,15 @@ test("a patch's runs count only if the build had today's code of its patches", (
   assert.deepEqual([patched, alone, { patches }, { patches, series: 'older' }, {}].map(countOn), [1, 1, 0, 0, 0]);
 });
 
-test('only the present series is compared with the stock release', () => {
-  const page = pageOf([runOf({}, {}), runOf({ patches, series: 'withdrawn' }, lost), runOf(patched, {})]);
-  assert.doesNotMatch(page, /patches withdrawn|These exceed the worst on stock/);
-  assert.match(page, new RegExp(`and 5.5.1 with patches ${seriesDigest()}.*\\n.*No failure or loss exceeds`));
-});
-
 test('the digest covers the code of a patch, and not its message', () => {
   const first = sourcePatches()[0]!;
   assert.ok(first.code.startsWith('@file ') && !first.code.includes(first.subject));
   assert.notEqual(seriesDigest([{ ...first, code: `${first.code}x` }]), seriesDigest([first]));
 });
 
-test('the simulated losses of a superseded series are mentioned without its name', () => {
-  const page = resultsPage(hashes, [runOf({}, {})], [], recordedSimulations());
-  assert.match(page, /Withdrawn patch series lost protected messages/);
-  assert.doesNotMatch(page, /46c522e8/);
-});
-
 test('the runs and searches of a superseded series or with Byteman rules are not shown', () => {
-  const runs = [runOf({}, {}), runOf({ patches, series: 'older' }, lost)];
-  const page = pageOf(runs);
-  assert.equal(page, pageOf([runs[0]!], [searchOf({ patches, series: 'older' })]));
-  assert.match(page, /\*\*The present series.* has no published run/);
-  assert.doesNotMatch(page, /lone-master-acknowledges/);
-  assert.doesNotMatch(pageOf([...runs, runOf(patched, {})]), /has no published run/);
-  assert.equal(pageOf([...runs, runOf({ fixes: ['a'] }, lost)], [searchOf({ fixes: ['a'] })]), page);
-});
-
-test('a part of the suite says nothing about a cause whose scenario it did not decide', () => {
-  const cellAfter = (result: object) =>
-    /lone-master-acknowledges\S* \| 1 \| ([\w ]+) \|/.exec(pageOf([runOf({}, lost), runOf(patched, result)]))![1];
-  const results = [{ scenario: 'unclean-election' }, { verdict: 'inconclusive' }, {}];
-  assert.deepEqual(results.map(cellAfter), ['not run', 'not run', 'patched']);
+  for (const build of [{ patches, series: 'older' }, { fixes: ['a'] }]) {
+    assert.equal(pageOf([runOf({}, {}), runOf(build, lost)]), pageOf([runOf({}, {})]));
+    assert.equal(searchesTable([searchOf(build)]), searchesTable([]));
+  }
 });

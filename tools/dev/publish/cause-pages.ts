@@ -76,7 +76,7 @@ function traceOf(id: string): string {
   assert(trace !== undefined, `${id} has an analysis, so it needs an entry in matrix/signatures/evidence/traces.yaml`);
   return trace.steps.length === 0
     ? `\`explain\` has no trace for it. ${trace.text}`
-    : `[\`explain\`](../explain.md) looks for this trace:\n\n> ${trace.text}`;
+    : `[\`explain\`](../diagnose.md#diagnose-a-problem-from-logs) looks for this trace:\n\n> ${trace.text}`;
 }
 
 /**
@@ -110,7 +110,7 @@ function fixSection(issue: KnownIssue, withRules: FixTrial): string[] {
     return [
       '## The patch',
       ...patches.map(({ number, file, invariant }) => `[Patch ${number}](../../${file}): **${invariant}**`),
-      `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../reference/patch-series.md)). It ${byBuild.join(', and ') || 'was not run on the present build'} (\`--fixes patches\`).`,
+      `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../patches.md#known-limits)), and \`--fixes patches\` tests it. ${byBuild.length === 0 ? 'It has no published run.' : `It ${byBuild.join(', and ')}.`}`,
       ...(rules === undefined ? [] : [`Other releases get ${rules}, for tests only.`]),
     ];
   if (rules === undefined) return ['## Why it is open', limits].flat();

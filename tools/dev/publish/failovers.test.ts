@@ -13,8 +13,7 @@ import {
   recordFailovers,
 } from '../../model/known-issues/failovers.ts';
 import type { RunReport } from '../../suite/report/types.ts';
-import { failoversPage } from './failovers-page.ts';
-import { failoverOutcomesTable } from './loss-tables.ts';
+import { failoverEventTables, failoverOutcomesTable } from './failover-summary.ts';
 import { failoversByEventTable } from '../../suite/published/failover-tables.ts';
 import { publishableFailovers } from '../../suite/published/publishable.ts';
 
@@ -64,9 +63,9 @@ function firstRow(line: readonly FailoverRecord[]): Record<string, string> {
   return Object.fromEntries(headings!.map((heading, i) => [heading, cells![i]!]));
 }
 
-test('the page counts every run, and has no row for an event without one', () => {
-  const page = failoversPage([measured('1')[0]!, measured('1', { lost: 7, stopped: 'unending' })[0]!]);
-  assert.ok(page.includes('| master killed | 2 | 1 | 7 | 2 | 2 | 1 |\n\n'), page);
+test('the table counts every run, and has no row for an event without one', () => {
+  const rows = failoversByEventTable([measured('1')[0]!, measured('1', { lost: 7, stopped: 'unending' })[0]!]);
+  assert.deepEqual(rows.slice(2), ['| master killed | 2 | 1 | 7 | 2 | 2 | 1 |']);
 });
 
 const longLived = { ordinal: 1, hasTypedTopics: false, lostTopics: 0, oneCopy: 30_000 };
@@ -129,7 +128,7 @@ test('only typed topics rank a release that is known to drop them, and they have
 test('tables and summaries omit the power losses of a superseded disk model', () => {
   const all = events('1', 1, { started: '2026-12-31T00:00:00Z' });
   assert.match(failoverOutcomesTable(all), /^\| 1 \| 6 /m);
-  assert.doesNotMatch(failoversPage(all), /\| master loses power/);
+  assert.doesNotMatch(failoverEventTables(all), /\| master loses power/);
   assert.equal(rankMeasuredReleases(all)[0]!.total, 6);
 });
 
@@ -138,17 +137,13 @@ test('the failovers of an earlier series never pass for those of the present one
     ...events('5.5.1', 2, { ...patched, series: 'second', started: '2028-02-01T00:00:00Z' }),
     ...events('5.5.1', 1, { ...patched, series: 'first' }),
   ];
-  assert.deepEqual(failoverOutcomesTable(earlier).split('\n').slice(2), [
-    `| 5.5.1 with our patches ${patchedBuild().series} | not run | - | - | - |`,
-  ]);
-  assert.doesNotMatch(failoversPage(earlier), /patches (?:first|second)/);
-  assert.match(failoversPage(earlier), /has no measured failover/);
+  assert.deepEqual(failoverOutcomesTable(earlier).split('\n').slice(2), []);
+  assert.equal(failoverEventTables(earlier), '');
   const all = [...earlier, ...events('5.5.1', 1, patched)];
   assert.deepEqual(failoverOutcomesTable(all).split('\n').slice(2), [
     `| 5.5.1 with our patches ${patchedBuild().series} | 7 | 0 | 0 | 0 |`,
   ]);
-  assert.doesNotMatch(failoversPage(all), /has no measured failover/);
-  assert.equal(failoversPage([...all, ...events('5.5.1', 1, { fixes: ['x'] })]), failoversPage(all));
+  assert.equal(failoverEventTables([...all, ...events('5.5.1', 1, { fixes: ['x'] })]), failoverEventTables(all));
 });
 
 test('a row of long-lived clusters sums the losses, and shows what is unknown or never ended', () => {

@@ -1,7 +1,8 @@
 import path from 'node:path';
+import { satisfies } from 'semver';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { type IssueEvidence, evidenceOf, evidenceText, isConfirmed } from '../../model/known-issues/evidence.ts';
+import { evidenceOf, evidenceText, isConfirmed } from '../../model/known-issues/evidence.ts';
 import {
   type HarmLevel,
   harmLevels,
@@ -10,6 +11,7 @@ import {
   releaseRangeText,
   workaroundTextWithBasis,
 } from '../../model/known-issues/known-issue.ts';
+import { isFixedIn, type ProofOutcome, type ProofRun, proofRunsOf } from '../../model/known-issues/track-record.ts';
 import { trackerLinks } from '../../model/known-issues/upstream.ts';
 
 export const knownIssuesPageFile = path.join(projectRoot, 'docs/reference/known-issues.md');
@@ -47,10 +49,10 @@ first, and then a loss through one ordinary failure, whatever its timing. \`--al
 that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` make the same comparison.
 
 "Releases" lists the releases whose code has the issue. Unless "Upstream" has a report or a fix, we know of none. Where the evidence is Apache's
-fix or the source code, we have not reproduced the issue. The file of its name in \`matrix/known-issues\` has its cause and its location in the source. The
-[track record](track-record.md) lists the issues that you can reproduce with a command.
+fix or the source code, we have not reproduced the issue. The file of its name in \`matrix/known-issues\` has its cause and its location in the source.
+You can [rerun the scenario](track-record.md) of a reproduced issue. A release without a count had the stated result in every conclusive run.
 
-${sectionsOf(issues, 'What happens', (issue) => [['Evidence', evidenceCell(evidenceOf(issue))]])}
+${sectionsOf(issues, 'What happens', (issue) => [['Evidence', evidenceCell(issue)]])}
 `;
 }
 
@@ -63,12 +65,36 @@ Reading the source code suggests these issues. **Switchlab has seen none of them
 The [known issues](known-issues.md) are those that were seen.
 
 ${sectionsOf(knownIssues().filter(isSuspected), 'What we suspect', () => [])}
+
+## Seen only outside Switchlab
+
+A language model saw these with a test program of its own, on real processes under a heavy load. They are model-labelled, and no command repeats them.
+
+- A planned switch can hang, on 5.2.0, and on 5.5.1 with three replicas and \`minInSyncReplicas=2\`.
+- On 5.2.0, a timer message of 4 MiB can block other timer messages. These were awaited for only 27 s.
 `;
 }
 
-function evidenceCell(evidence: IssueEvidence): string {
-  if (evidence.level !== 'read') return evidenceText(evidence);
-  return evidence.isFixedUpstream ? "Apache's fix" : 'source code';
+function evidenceCell(issue: KnownIssue): string {
+  const evidence = evidenceOf(issue);
+  if (evidence.level === 'read') return evidence.isFixedUpstream ? "Apache's fix" : 'source code';
+  if (evidence.level === 'observed') return evidenceText(evidence);
+  const decided = proofRunsOf(issue).filter(({ outcome }) => outcome !== 'undecided');
+  const onAffected = decided.filter(({ release }) => satisfies(release, issue.affected));
+  const onFixed = decided.filter(({ release }) => isFixedIn(release, issue));
+  const afterFix = onFixed.length === 0 ? '' : `; passes on ${releasesText(onFixed, 'passed')}`;
+  return `reproduced on ${releasesText(onAffected, 'reproduced')}${afterFix}`;
+}
+
+/**
+ * Lists the releases of these runs, with a count where only some runs had the wanted outcome: `5.3.3, 5.5.1 (2 of 3)`.
+ */
+function releasesText(runs: readonly ProofRun[], wanted: ProofOutcome): string {
+  const parts = [...Map.groupBy(runs, ({ release }) => release)].map(([release, ofRelease]) => {
+    const count = ofRelease.filter(({ outcome }) => outcome === wanted).length;
+    return count === ofRelease.length ? release : `${release} (${count} of ${ofRelease.length})`;
+  });
+  return parts.join(', ');
 }
 
 type Cells = (readonly [heading: string, text: string])[];
@@ -132,13 +158,15 @@ export function issuePage(issue: KnownIssue): string {
   return `reference/${isSuspected(issue) ? 'suspected' : 'known'}-issues.md#${issue.id}`;
 }
 
-/**
- * Returns a Markdown link to an issue, for a page in a subfolder of `docs`. An unconfirmed issue has no page, so only
- * the text is returned.
- */
-export function issueLink(id: string, text = id): string {
+/** Returns a Markdown link to an issue, for a page in a subfolder of `docs`. */
+export const issueLink = (id: string, text = id): string => linkToIssue(id, text, '../');
+
+export const issueLinkFromDocs = (id: string): string => linkToIssue(id, id, '');
+
+/** An unconfirmed issue has no page, so only the text is returned. */
+function linkToIssue(id: string, text: string, pathToDocs: string): string {
   const issue = knownIssues().find((known) => known.id === id);
-  return issue === undefined ? text : `[${text}](../${issuePage(issue)})`;
+  return issue === undefined ? text : `[${text}](${pathToDocs}${issuePage(issue)})`;
 }
 
 function escaped(text: string): string {

@@ -2,9 +2,14 @@
 import { isStock } from '../../model/known-issues/builds.ts';
 import { countFailovers, type FailoverRecord, recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
-import { publishedBuild, type ScenarioHashes } from '../../suite/published/standing.ts';
-import { dledgerResults, dledgerTable, failoverOutcomesTable, type PageLanguage } from './loss-tables.ts';
+import { recordedSearches } from '../../model/known-issues/searches.ts';
+import { recordedSimulations } from '../../model/known-issues/simulations.ts';
+import type { ScenarioHashes } from '../../suite/published/standing.ts';
+import { buildSections, shownSuiteBuilds } from './build-results.ts';
+import { comparedConfigurationsTable, comparedLossesTable, comparisonHardware } from './comparison-tables.ts';
+import { failoverEventTables, failoverOutcomesTable, type PageLanguage } from './failover-summary.ts';
 import { outagesHardware, outagesTable } from './outages-table.ts';
+import { searchesTable, simulationsTable } from './search-tables.ts';
 import { recordsByShownBuild } from './shown-builds.ts';
 import { summaryTable } from './summary.ts';
 
@@ -13,19 +18,29 @@ export function measurementTables(hashes: ScenarioHashes, language: PageLanguage
     const machines = [...new Set(hardware)].filter((machine) => machine !== undefined).join('; ');
     return `${table}\n\n${language === 'en' ? `Hardware: ${machines}.` : `硬件：${machines}。`}`;
   };
-  const suiteRuns = recordsByShownBuild(allRecordedRuns().filter(({ purpose }) => purpose === 'suite'));
+  const builds = shownSuiteBuilds(hashes, allRecordedRuns());
   const failovers = recordsByShownBuild(recordedFailovers()).flat();
   return {
     suite: withHardware(
-      summaryTable(suiteRuns.map((runs) => publishedBuild(hashes, runs))).join('\n'),
-      suiteRuns.flat().map(({ hardware }) => hardware),
+      summaryTable(builds).join('\n'),
+      builds.flatMap(({ runs }) => runs.map(({ hardware }) => hardware)),
     ),
+    builds: buildSections(builds),
     failovers: withHardware(
       `${failoverOutcomesTable(failovers, language)}\n\n${partitionsList(failovers, language)}`,
       failovers.map(({ hardware }) => hardware),
     ),
+    'failover events': failoverEventTables(failovers),
+    'compared losses': withHardware(comparedLossesTable(), comparisonHardware()),
+    'compared configurations': comparedConfigurationsTable(),
     outages: withHardware(outagesTable(language), outagesHardware()),
-    dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes), language),
+    searches: withHardware(
+      searchesTable(recordedSearches()),
+      recordsByShownBuild(recordedSearches())
+        .flat()
+        .map(({ hardware }) => hardware),
+    ),
+    simulations: simulationsTable(recordedSimulations()),
   };
 }
 

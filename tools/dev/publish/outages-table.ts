@@ -8,8 +8,8 @@ import {
 } from '../../model/comparison/configurations.ts';
 import { outageDurationRange } from '../../model/comparison/figures.ts';
 import { currentEvents } from '../../model/comparison/records.ts';
-import { shownConfigurations } from './comparison-page.ts';
-import type { PageLanguage } from './loss-tables.ts';
+import { shownConfigurations } from './comparison-tables.ts';
+import type { PageLanguage } from './failover-summary.ts';
 
 type Words = Readonly<Record<PageLanguage, string>>;
 
@@ -44,12 +44,9 @@ const words = {
 
 const realEvents = (name: ConfigurationName) => currentEvents(name, 'namespaces');
 
-/**
- * Returns a table of the seconds without writes, by event and configuration. The recommended configuration, `pair`,
- * gets a column even if it was not run.
- */
+/** Returns a table of the seconds without writes, by event and measured configuration. */
 export function outagesTable(language: PageLanguage): string {
-  const shown = shownConfigurations.filter((name) => name === 'pair' || realEvents(name).length > 0);
+  const shown = shownConfigurations.filter((name) => realEvents(name).length > 0);
   const cellOf = (name: ConfigurationName, event: OutageEventName) => {
     const outcomes = realEvents(name).filter((outcome) => outcome.event === event);
     return outcomes.length === 0

@@ -17,7 +17,6 @@ import { editorStepsPath } from '../schemas/editor-steps.ts';
 import { yamlInputKinds, schemaPath } from '../schemas/input-schemas.ts';
 import { generatedPages } from './pages.ts';
 import { verbsPageFile } from '../verbs/verbs-page.ts';
-import { rulesPageFile } from './rules-page.ts';
 
 const pages = generatedPages(await currentScenarioHashes());
 
@@ -55,7 +54,6 @@ test('.gitattributes marks exactly the files that scripts write whole', () => {
   const wholePages = [...pages].filter(([, text]) => !text.includes('<!-- generated: ')).map(([file]) => file);
   const written = [
     ...wholePages,
-    rulesPageFile,
     verbsPageFile,
     schemaFile,
     editorStepsPath,

@@ -25,9 +25,18 @@ export function proceduresPage(): string {
 
 *Generated from \`matrix/procedures.yaml\`.*
 
-[\`explain\`](../explain.md), the [doctor](../doctor.md), [\`follow\`](follow.md) and the [known issues](known-issues.md) refer to these procedures
+[\`explain\`](../diagnose.md#diagnose-a-problem-from-logs), the [doctor](../doctor.md), [\`follow\`](follow.md) and the [known issues](known-issues.md) refer to these procedures
 whenever files of a broker or controller must change. The commands of each one first copy the data, and stop at the first error. Keep the
 backup until consumers have read what you need.
+
+| To | Follow |
+|---|---|
+| rebuild a broker's consume queues from its commit log | [rebuild-queues](#rebuild-queues) |
+| give a replica a new copy of its master's data | [resync-replica](#resync-replica) |
+| replace a store's table, epoch file or \`brokerIdentity\` with an intact copy | [restore-file](#restore-file) |
+| remove an empty file from a commit log | [remove-empty-log-file](#remove-empty-log-file) |
+| move a broker's store | [move-store](#move-store) |
+| move a controller's data | [move-controller-data](#move-controller-data) |
 
 Each procedure is tested on the Apache releases that it names, and offered only for those modes. A single broker has a fixed role. The
 tested group was created on 4.9.7 and upgraded, has had a failover, and has more than 20 commit log files, of which some expire before and

@@ -1,10 +1,11 @@
-// Records a run or a campaign in `matrix`, and regenerates the pages. For a run of features, or with `--lacking`,
+// Records a run or a search in `matrix`, and regenerates the pages. For a run of features, or with `--lacking`,
 // prints the ids of the scenarios that lack a current result.
 //
-//   node tools/dev/publish/publish.ts test-results/<run or campaign>
+//   node tools/dev/publish/publish.ts test-results/<run or search>
 //   node tools/dev/publish/publish.ts --lacking <release, or "patched">
 //   node tools/dev/publish/publish.ts --retract <file>:<line> <reason>
 //   node tools/dev/publish/publish.ts --correct <file>:<line> <reason> <fields as JSON>
+//   node tools/dev/publish/publish.ts --amendments
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { valid } from 'semver';
@@ -22,7 +23,7 @@ import { CampaignJournal } from '../../suite/campaign/journal.ts';
 import { publishableEvents, publishableSearch, publishableSimulation } from '../../suite/campaign/publishable.ts';
 import { currentScenarioHashes } from '../../suite/conformance/selection/current-hashes.ts';
 import { readReport } from '../../suite/report/outputs/write.ts';
-import { amendPublishedRecord } from './amendments.ts';
+import { amendmentsTable, amendPublishedRecord } from './amendments.ts';
 import { writePages } from './pages.ts';
 import { type MeasuredTable, publishableFailovers, publishableRun } from '../../suite/published/publishable.ts';
 import { publishedBuilds } from '../../suite/published/standing.ts';
@@ -32,7 +33,9 @@ const hashes = await currentScenarioHashes();
 try {
   const [place, subject = '', reason = '', fields = '{}'] = process.argv.slice(2);
   if (place === undefined) throw new SetupError('Specify the folder of a run, such as test-results/apache-5.5.1.');
-  if (place === '--lacking') {
+  if (place === '--amendments') {
+    console.log(amendmentsTable().join('\n'));
+  } else if (place === '--lacking') {
     if (subject !== 'patched' && valid(subject) === null)
       throw new SetupError('--lacking needs a release, or "patched".');
     printLacking(subject === 'patched' ? patchedBuild() : { release: subject });
@@ -54,7 +57,7 @@ async function publishSearch(folder: string): Promise<void> {
   // Refuse a campaign that is still running: opening the journal trims its last line, which the campaign may be
   // writing.
   const user = await findProcessUsingFolder(folder);
-  if (user !== null) throw new SetupError(`${folder} is in use by ${user}. Publish it when the campaign has ended.`);
+  if (user !== null) throw new SetupError(`${folder} is in use by ${user}. Publish it when the search has ended.`);
   const journal = new CampaignJournal(folder);
   if (journal.entries[0]?.simulated) {
     recordSimulations(publishableSimulation(journal));

@@ -16,7 +16,7 @@ import type { RunReport, ScenarioResult } from '../../suite/report/types.ts';
 import { changeFromBaseline, withBaselineComparison, publishedBaseline } from '../../suite/published/compare.ts';
 import { publishableRun } from '../../suite/published/publishable.ts';
 import { publishedReleases } from '../../suite/published/standing.ts';
-import { runsPage } from './runs-page.ts';
+import { buildSections } from './build-results.ts';
 import { statementColumns } from './statement-columns.ts';
 import { statementsPage } from './statements-page.ts';
 import { summaryTable } from './summary.ts';
@@ -156,7 +156,7 @@ test('the page lists data loss with a command, and never counts a scenario witho
   const page = statementsPage(
     statementColumns(publishedReleases([runOn('5.5.0', { ...always, steps: 'deviates', loss: 'yes' })]), []),
   );
-  assert.match(page, /\[CTL-REG-21\].*does not hold[^]*>CTL-REG-21 \| \[consumer-offsets-not-copied/);
+  assert.match(page, /These do not hold[^#]*\[CTL-REG-21\].* \| 5\.5\.0 \| \[consumer-offsets-not-copied/);
   assert.match(page, /`npm run conformance -- offsets-survive-failover --target 5\.5\.0 --seed 1 --ending none`/);
   assert.doesNotMatch(page, /(\||<br>|otherwise) ?holds/);
 });
@@ -208,10 +208,10 @@ test('no published result is a new failure against its own release, or passes wi
       }
 });
 
-test('a loss in the final audit is listed apart, and that of other servers is no result of the release', () => {
+test('a loss in the final audit is listed with its cause, and that of other servers is no result of the release', () => {
   const inAudit = { ...always, inAudit: always.issues, steps: 'pass', loss: 'yes', losses: [{ kind: 'message' }] };
-  const page = runsPage(statementColumns(publishedReleases([runOn('5.5.0', inAudit)]), []));
-  assert.match(page, /## The final audit\n[^#]*\*\*lost messages\*\*.*consumer-offsets-not-copied/);
+  const page = buildSections(publishedReleases([runOn('5.5.0', inAudit)]));
+  assert.match(page, /can lose messages.*consumer-offsets-not-copied\) \(1\)/);
   const ofOthers = publishedReleases([runOn('5.5.0', { ...inAudit, releases: ['4.9.7'] })]);
   assert.match(summaryTable(ofOthers)[2]!, /^\| 5\.5\.0 \| \d+ (\| 0 ){8}\|$/);
 });

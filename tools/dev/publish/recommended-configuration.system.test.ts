@@ -19,6 +19,6 @@ test('the printed brokers and those of the production sample have every recommen
   }
 });
 
-test("the printed files do what the page says on the reference server", { skip: await takenPort() }, async () => {
+test('the printed files do what the page says on the reference server', { skip: await takenPort() }, async () => {
   await assertPrintedFilesWork(parseTargets('reference').new);
 });

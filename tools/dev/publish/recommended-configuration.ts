@@ -5,7 +5,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { type SettingTrial, settingTrials } from '../../model/known-issues/advice-basis.ts';
 import { knownIssues, workaroundScenarioOf } from '../../model/known-issues/known-issue.ts';
-import type { PageLanguage } from './loss-tables.ts';
+import type { PageLanguage } from './failover-summary.ts';
 
 /** The sample configuration files that the page shows, in the order in which their servers start. */
 export const recommendedSampleFiles = [

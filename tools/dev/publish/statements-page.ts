@@ -2,7 +2,6 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { isStock } from '../../model/known-issues/builds.ts';
-import { patchBaseRelease, seriesDigest } from '../../model/known-issues/patches.ts';
 import { issueLink } from './known-issues-page.ts';
 import { apacheDocumentUrl } from '../../model/known-issues/upstream.ts';
 import { documentedOutcomeText, readCompatibilityTable } from '../../suite/report/compatibility.ts';
@@ -40,10 +39,6 @@ export function isShownOnStatementsPage({ build, verdicts }: BuildVerdictColumn)
 }
 
 export function statementsPage(columns: Columns): string {
-  const patches = `[our patches for ${patchBaseRelease}](../patches.md)`;
-  const aboutPatches = columns.every(({ build }) => isStock(build.runs[0]!))
-    ? `The guide's scenarios were not run on ${patches}, which have [failures of their own](apache-results.md).`
-    : `Build ${seriesDigest()} has ${patches}.`;
   const guide = statementSections().filter(isGuideSection);
   const others = statementSections().filter((section) => !isGuideSection(section));
   const totals = columns.map(
@@ -58,18 +53,15 @@ Apache's guide to deploying controller mode (主备自动切换模式部署) mak
 
 ${totals.join('\n')}
 
-"Reference" is the reference server. ${aboutPatches}
-A verdict that names no build applies to all of them.
-Most scenarios shorten the timeouts, and make masters
-wait for their slaves. To get these [verdicts](../results.md#statements)
-yourself, run \`npm run conformance -- --target 5.5.1 --tags ${guideTag}\`.
+A verdict that names no build applies to all of them. Most scenarios shorten the timeouts, and make masters wait for their slaves. To get these
+[verdicts](../results.md#statements) yourself, run \`npm run conformance -- --target 5.5.1 --tags ${guideTag}\`.
 
 A statement holds only if its checks passed, and one of the scenarios that passed detects a [planted violation](violations.md) of it.
 Without such a scenario, it is not proven.
 
 ## The compatibility table
 
-Each cell has what the guide says, and the verdict. "New" is the tested build, and "old" is 4.9.7, or the reference's model of it.
+Each cell has what the guide says, and the verdict. "New" is the tested build, and "old" is 4.9.7, or the reference server's model of it.
 All cells are scenarios of [one feature](../../features/compatibility/table.feature).
 
 ${compatibility(columns)}
@@ -86,20 +78,16 @@ ${guide.map((section) => sectionText(section, columns)).join('\n\n')}
 
 ## Other sources
 
-These statements come from the documents in Apache's repository, other pages of its website, and its bug reports. An id links to its source.
-No violations are planted for them, so none is proven.
+Further statements come from the documents in Apache's repository, other pages of its website, and its bug reports.
+\`npm run requirements -- --verbose\` lists them with their scenarios. No violations are planted for them, so none is proven.
 
-${others.map((other) => sectionText(other, columns)).join('\n\n')}
-
-### What does not hold of these
-
-Each command reproduces the first cause, on a stock release if possible.
+These do not hold. An id links to its source, and a command reproduces the first cause, on a stock release if possible.
 
 ${causesTable(others, columns)}
 
 ## What was not tested
 
-A result no longer counts once its scenario is edited. [Runs](runs.md) lists the runs, and the failures that no known issue explains.
+A result no longer counts once its scenario is edited. [Measurements](../measurements.md#the-suite) lists the failures that no known issue explains.
 
 ${untested(columns)}
 `;
@@ -112,9 +100,7 @@ ${untested(columns)}
 function olderText({ build }: BuildVerdictColumn): string {
   const ofGuide = [...build.standings].filter(([id]) => scenariosWithId(id)[0]?.tags.includes(guideTag));
   const older = ofGuide.filter(([, { results }]) => results.every(isFromOlderChecks)).length;
-  return older === 0
-    ? ''
-    : `. Of its ${ofGuide.length} results, ${older} are [older](runs.md#runs) than today's checks`;
+  return older === 0 ? '' : `. Of its ${ofGuide.length} results, ${older} are older than the present checks`;
 }
 
 function verdictText({ verdicts }: BuildVerdictColumn, id: string): string {
@@ -151,12 +137,12 @@ function compatibility(columns: Columns): string {
 function sectionText(section: StatementSection, columns: Columns): string {
   const { title, original, statements } = section;
   const cellsOf = (statement: StatementSection['statements'][number]) => [
-    `${markdownText(statement.text)} (${isGuideSection(section) ? statement.id : withSource(statement)})`,
+    `${markdownText(statement.text)} (${statement.id})`,
     jointVerdict(columns, statement.id),
-    ...(isGuideSection(section) ? [detectedText(columns, statement.id)] : []),
+    detectedText(columns, statement.id),
     scenarioLinks(statement, statementsPageFile),
   ];
-  const heading = ['Statement', 'Verdict', ...(isGuideSection(section) ? ['Violations detected'] : []), 'Scenarios'];
+  const heading = ['Statement', 'Verdict', 'Violations detected', 'Scenarios'];
   return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(heading, statements.map(cellsOf))}`;
 }
 
@@ -210,13 +196,15 @@ function causeText(id: string, columns: Columns): string {
 }
 
 function causesTable(sections: readonly StatementSection[], columns: Columns): string {
-  const rows = statementsIn(sections).flatMap(({ id }) => {
+  const rows = statementsIn(sections).flatMap((statement) => {
+    const { id, text } = statement;
     const failing = failingOn(id, columns);
     if (failing.length === 0) return [];
     const { command } = mainContradiction(id, failing).outcome;
-    return [[`<a id="${id.toLowerCase()}"></a>${id}`, causeLinks(id, failing).join(', '), `\`${command}\``]];
+    const subject = `${markdownText(text)} (${withSource(statement)})`;
+    return [[subject, namesOf(failing).join(', '), causeLinks(id, failing).join(', '), `\`${command}\``]];
   });
-  return table(['Statement', 'Causes', 'Command'], rows);
+  return table(['Statement', 'Builds', 'Causes', 'Command'], rows);
 }
 
 const failingOn = (id: string, columns: Columns) =>
@@ -233,7 +221,9 @@ function causeLinks(id: string, columns: Columns): string[] {
   const { counterexample } = columns[0]!.verdicts.get(id)!.statement;
   const links = all.map(({ issue, when, outcome: { scenario } }) => {
     if (issue !== undefined) return issueLink(issue.id);
-    return when === counterexample?.when ? markdownText(when) : `[${scenario}, unexplained](runs.md)`;
+    return when === counterexample?.when
+      ? markdownText(when)
+      : `[${scenario}, unexplained](../measurements.md#the-suite)`;
   });
   return [...new Set(links)];
 }

@@ -1,6 +1,6 @@
 import { markdownTable } from '../../base/text/table.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { isResultOfRelease } from '../../model/known-issues/recorded-results.ts';
+import { isResultOfRelease, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios, type DefinedScenario } from '../../suite/report/scenarios/scenario-ids.ts';
 import { excludedTagsOf } from '../../suite/report/scenarios/excluded-scenarios.ts';
 import { buildName } from '../../model/known-issues/builds.ts';
@@ -34,6 +34,11 @@ function ownResults({ release, standings }: PublishedRelease): (WorstPublishedRe
   return all.filter((result) => result === undefined || isResultOfRelease(release, result));
 }
 
+/** The verdict under which a scenario counts. A known loss in another run does not hide an unexplained failure. */
+export function countedVerdict(release: string, { verdict, results }: WorstPublishedResult): RecordedResult['verdict'] {
+  return results.some((result) => result.verdict === 'fail' && isResultOfRelease(release, result)) ? 'fail' : verdict;
+}
+
 const headings = [
   'Build',
   'Scenarios',
@@ -53,7 +58,9 @@ export function summaryTable(published: readonly PublishedRelease[]): string[] {
     const buildResults = ownResults(build);
     const results = buildResults.filter((result) => result !== undefined);
     const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported'];
-    const counts = verdicts.map((verdict) => results.filter((result) => result.verdict === verdict).length);
+    const counts = verdicts.map(
+      (verdict) => results.filter((result) => countedVerdict(build.release, result) === verdict).length,
+    );
     const losing = results.filter(({ loss }) => loss === 'yes').length;
     const missing = results.filter((result) => result.results.some(hasUnexplainedMissingMessages)).length;
     return [buildName(build.runs[0]!), buildResults.length, results.length, ...counts, losing, missing].map(String);

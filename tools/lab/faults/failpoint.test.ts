@@ -13,7 +13,7 @@ import type { FaultyServer } from './faulty-server.ts';
 import { instrumentProcess } from '../host/real/install-failpoints.ts';
 import { realInternals } from '../host/real/internals.ts';
 
-test("the failpoints marked as reference are exactly those in the source of the reference server", () => {
+test('the failpoints marked as reference are exactly those in the source of the reference server', () => {
   const sources = globSync('reference-impl/**/!(*.test).ts', { cwd: projectRoot });
   const called = sources.flatMap((file) =>
     Array.from(

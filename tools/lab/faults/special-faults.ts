@@ -3,7 +3,7 @@ import type { Fault } from './faulty-server.ts';
 import type { DiskOrClockFault } from './internals.ts';
 
 const whyOnlyOwn =
-  "Only the reference server can have a read-only disk. A Java server writes through memory-mapped files, which the lab cannot make fail.";
+  'Only the reference server can have a read-only disk. A Java server writes through memory-mapped files, which the lab cannot make fail.';
 
 const readOnlyDisk: DiskOrClockFault = { own: { file: 'read-only-disk', value: 1 }, whyOnlyOwn };
 
@@ -29,7 +29,7 @@ export const specialFaults = {
   },
   'read-only-disk': {
     what: 'has a read-only disk',
-    how: "every write fails with EROFS, and the server is killed and started when the fault ends; only for the reference server",
+    how: 'every write fails with EROFS, and the server is killed and started when the fault ends; only for the reference server',
     isOwn: true,
     whyOnlyOwn,
     isInternal: true,

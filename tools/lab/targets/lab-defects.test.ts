@@ -4,7 +4,7 @@ import { targetsWithLabDefect } from './lab-defects.ts';
 import type { Target } from './target.ts';
 import { parseTargets } from './targets.ts';
 
-test("a defect reaches the reference server in every role, and no other target", () => {
+test('a defect reaches the reference server in every role, and no other target', () => {
   const given = parseTargets('reference:new,apache:4.9.7', 'reference:new', { broker: 'reference:old' });
   const targets = targetsWithLabDefect(given, 'DROPS_TAIL_AT_SWITCH');
   const spec = { role: 'broker', folder: '/f', configFile: '/f/c', hosts: {}, dials: {}, tls: [] } as const;

@@ -11,7 +11,7 @@ import {
 import { ordinaryMessagesLost, countOutageEvents } from './figures.ts';
 import { currentEvents, type OutageOutcome, recordedEvents } from './records.ts';
 
-export const comparisonPagePath = 'docs/reference/comparison.md';
+export const comparisonPagePath = 'docs/measurements.md#modes-compared';
 
 /** A kind of broker group that the comparison covers. */
 export type ComparedGroupShape = MeasuredLayout | 'fixed' | 'dledger';

@@ -42,8 +42,6 @@ export const measuredEvents = {
 export type FailoverEventName = keyof typeof measuredEvents;
 export const failoverEventNames = Object.keys(measuredEvents) as FailoverEventName[];
 
-export const failoversPagePath = 'docs/reference/failovers.md';
-
 const duration = z.union([z.int(), z.enum(['unending', 'unknown'])]);
 
 const failover = z.strictObject({
@@ -272,6 +270,6 @@ function hasEveryEvent(line: readonly FailoverRecord[]): boolean {
  * Returns the records by which a release and layout are ranked. Runs on new clusters had different settings and a
  * lighter load, so they are used only until every kind of event has been measured on long-lived clusters.
  */
-export function recordsForRanking(line: readonly FailoverRecord[]): readonly FailoverRecord[] {
+function recordsForRanking(line: readonly FailoverRecord[]): readonly FailoverRecord[] {
   return hasEveryEvent(line) ? line.filter(({ longLived }) => longLived !== undefined) : line;
 }

@@ -57,45 +57,20 @@ export const {
 } = defineRecordFile(search, path.join(projectRoot, 'matrix/searches.ndjson'));
 
 export interface SearchTotals {
-  /** The settings that all of the searches had. */
-  readonly settings: readonly string[];
   readonly checked: number;
-  /** The number of checked faults of each kind, the most frequent kind first. */
-  readonly kinds: readonly (readonly [kind: string, count: number])[];
   readonly unchecked: number;
   readonly losses: RecordedSearch['losses'];
   /** The number of checks that failed or missed messages without proving a loss. */
   readonly failed: number;
-  /** The number of failed checks in which in-sync replicas differed. */
-  readonly diverged: number | 'unknown';
-  readonly allowed: number | 'unknown';
-  readonly longestRun: number;
-  readonly lastRun: number;
 }
 
-/** Adds up the searches of one build. A streak of faults without a loss continues from one search into the next. */
+/** Adds up the searches of one build. */
 export function sumSearches(searches: readonly RecordedSearch[]): SearchTotals {
-  const kinds = new Map<string, number>();
-  const runs = [0];
-  for (const { faults, cleanRuns } of searches.toSorted((a, b) => a.started.localeCompare(b.started))) {
-    for (const [kind, count] of Object.entries(faults)) kinds.set(kind, (kinds.get(kind) ?? 0) + count);
-    runs.push(runs.pop()! + cleanRuns[0]!, ...cleanRuns.slice(1));
-  }
-  const losses = searches.flatMap((search) => search.losses);
-  const failures = searches.flatMap((search) => search.failures);
   return {
-    settings: (searches[0]?.settings ?? []).filter((setting) =>
-      searches.every(({ settings }) => settings?.includes(setting)),
-    ),
-    checked: [...kinds.values()].reduce((sum, count) => sum + count, 0),
-    kinds: [...kinds].sort(([, a], [, b]) => b - a),
+    checked: searches.flatMap(({ faults }) => Object.values(faults)).reduce((sum, count) => sum + count, 0),
     unchecked: searches.reduce((sum, { unchecked }) => sum + unchecked, 0),
-    losses,
-    failed: failures.length,
-    diverged: sumOf(failures.map(({ diverged }) => (diverged === true ? 1 : (diverged ?? 0)))),
-    allowed: sumOf(searches.map(({ allowed }) => allowed)),
-    longestRun: Math.max(...runs),
-    lastRun: runs.at(-1)!,
+    losses: searches.flatMap((search) => search.losses),
+    failed: searches.flatMap((search) => search.failures).length,
   };
 }
 

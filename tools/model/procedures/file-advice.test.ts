@@ -66,8 +66,8 @@ function codeProse(): Prose[] {
  */
 function pageProse(): Prose[] {
   const pages = filesOf(
-    'docs/{concepts,doctor,doctor-rules,errors,explain,limits,upgrade,watch}.md',
-    'docs/reference/{diagnosis,follow}.md',
+    'docs/{concepts,diagnose,doctor,results,upgrade}.md',
+    'docs/reference/{diagnosis,doctor,follow}.md',
     'README.md',
   );
   return pages.flatMap((file) =>

@@ -32,7 +32,7 @@ for (const [title, offsets, next, hidden, shifted] of cases) {
   });
 }
 
-test("the records of a topic that the reference broker has deleted stay in no queue", async (t) => {
+test('the records of a topic that the reference broker has deleted stay in no queue', async (t) => {
   const folder = temporaryFolder(t);
   const log = new OldLog(4096, false);
   for (const message of [testMessage(), changeMessage({ deletedTopic: 'TopicA' }, loopback, 0)]) {

@@ -51,9 +51,7 @@ export function readUserConfig(typed: string): { readonly given: UserConfigParts
     },
     notes: [
       `${typed}: running ${group.name} as ${shape}.`,
-      ...(differing.length === 0
-        ? []
-        : [`Settings that the search replaces or leaves out: ${differing.join(', ')}.`]),
+      ...(differing.length === 0 ? [] : [`Settings that the search replaces or leaves out: ${differing.join(', ')}.`]),
       ...(without.length === 0 ? [] : [`Your settings rule out these kinds of messages: ${without.join(', ')}.`]),
     ],
   };

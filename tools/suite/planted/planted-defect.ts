@@ -31,7 +31,7 @@ const apacheDefectFile = defectFile.extend({ changes: z.array(sourceChange).max(
 export type PlantedDefect = { readonly name: string } & Readonly<z.output<typeof defectFile>>;
 
 const servers = {
-  reference: { folder: path.join(projectRoot, 'matrix/planted'), schema: defectFile, title: "the reference server" },
+  reference: { folder: path.join(projectRoot, 'matrix/planted'), schema: defectFile, title: 'the reference server' },
   apache: { folder: apacheDefectsFolder, schema: apacheDefectFile, title: 'Apache RocketMQ' },
 };
 

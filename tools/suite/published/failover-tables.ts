@@ -54,35 +54,19 @@ const times: Columns = {
 };
 
 /**
- * Returns a Markdown table with one row for each configuration. A configuration is a build in one layout with one
- * workload.
+ * Returns a Markdown table for one configuration, with a row for each kind of event. Details and times are left out if
+ * no row has anything to report in them.
  */
-export function totalsTable(configurations: ReadonlyMap<string, Events>): string[] {
-  const age = (events: Events) => Math.max(...events.map(({ longLived }) => longLived?.ordinal ?? 1));
-  return tableOf('Configuration', [...configurations], { ...details, 'Most on one cluster': age });
-}
-
-/** Returns a Markdown table for one configuration, with a row for each kind of event. */
 export function failoversByEventTable(line: Events): string[] {
-  const rows = failoverEventNames.map((name) => [name, line.filter(({ failure }) => failure === name)] as const);
-  return tableOf(
-    'Event',
-    rows.filter(([, events]) => events.length > 0),
-    { ...details, ...times },
-  );
-}
-
-/**
- * Returns a Markdown table with one row for each entry of `rows`.
- * @param optional columns that are left out if no row has anything to report in them
- */
-function tableOf(subject: string, rows: readonly (readonly [string, Events])[], optional: Columns): string[] {
-  const used = Object.entries(optional).filter(([, cell]) =>
+  const rows = failoverEventNames
+    .map((name) => [name as string, line.filter(({ failure }) => failure === name)] as const)
+    .filter(([, events]) => events.length > 0);
+  const used = Object.entries({ ...details, ...times }).filter(([, cell]) =>
     rows.some(([, events]) => ![0, noFigure].includes(cell(events))),
   );
   const columns = [...Object.entries(outcomes), ...used];
   return markdownTable(
-    [subject, ...columns.map(([heading]) => heading)],
+    ['Event', ...columns.map(([heading]) => heading)],
     rows.map(([name, events]) => [name].concat(columns.map(([, cell]) => String(cell(events))))),
   );
 }

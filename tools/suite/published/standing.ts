@@ -28,14 +28,6 @@ export interface PublishedRelease {
   readonly standings: ReadonlyMap<string, WorstPublishedResult>;
 }
 
-export interface PublishedBuild extends PublishedRelease {
-  /**
-   * The results of scenarios that have been edited since, or whose text is unknown. They are kept as evidence for the
-   * causes of failures.
-   */
-  readonly earlier: readonly RecordedResult[];
-}
-
 /** The current hash of each scenario for one profile, by scenario id. */
 export type ScenarioHashes = ReadonlyMap<string, string>;
 
@@ -79,14 +71,14 @@ export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
 }
 
 /** The results of the suite on each build that is shown in detail. */
-export function publishedBuilds(hashes: ScenarioHashes, runs = allRecordedRuns()): PublishedBuild[] {
+export function publishedBuilds(hashes: ScenarioHashes, runs = allRecordedRuns()): PublishedRelease[] {
   return groupByCurrentBuild(runs.filter(({ purpose }) => purpose === 'suite')).map((releaseRuns) =>
     publishedBuild(hashes, releaseRuns),
   );
 }
 
 /** Combines the runs of one build. Each scenario gets the worst result among the runs of its current text. */
-export function publishedBuild(hashes: ScenarioHashes, runs: readonly RecordedRun[]): PublishedBuild {
+export function publishedBuild(hashes: ScenarioHashes, runs: readonly RecordedRun[]): PublishedRelease {
   const isCurrent = ({ scenario, hash }: RecordedResult) => hash !== undefined && hash === hashes.get(scenario);
   return {
     release: runs[0]!.release,
@@ -94,7 +86,6 @@ export function publishedBuild(hashes: ScenarioHashes, runs: readonly RecordedRu
     standings: worstResultsByScenario(
       runs.map((run) => Object.assign({}, run, { results: run.results.filter(isCurrent) })),
     ),
-    earlier: runs.flatMap(({ results }) => results.filter((result) => !isCurrent(result))),
   };
 }
 

@@ -95,7 +95,10 @@ test('the text report prints each failure as its steps with the reason, then the
     /\n\nFAILED {2}a step that fails \(CTL-CMP-02, .*\n {2}✗ When a step fails\n {6}Expected that the step “a step fails” succeeds, but it failed: 2 < 3 & "lost"\.\n {6}Not checked after this failure: the step “it is reported”\.\n {2}- Then it is reported\n[^]*To repeat the first:\n {2}npm run .*--seed 7 tools\/suite\/report\/fixture\/verdicts.feature:17$/,
   );
   assert.match(text, /NOT SUPPORTED\n {2}1 scenario: The target has no such thing\./);
-  assert.match(text, /\n6 scenarios: 1 passed, 3 failed, 1 inconclusive, 1 not supported; the reference server.*, 1\.5 s\.\n/);
+  assert.match(
+    text,
+    /\n6 scenarios: 1 passed, 3 failed, 1 inconclusive, 1 not supported; the reference server.*, 1\.5 s\.\n/,
+  );
   assert.doesNotMatch(text, /\n +at |Failure:|\{"/);
 });
 

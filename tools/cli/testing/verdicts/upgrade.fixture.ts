@@ -111,7 +111,7 @@ export const upgradeCases: readonly VerdictCase[] = [
   },
   {
     command: 'rehearse',
-    when: "the steps work, but only on the reference server",
+    when: 'the steps work, but only on the reference server',
     outcome: 'undecided',
     says: /Not ready yet[^]*Rehearse all steps on Apache/,
     isSlow: true,

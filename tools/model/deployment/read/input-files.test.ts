@@ -122,7 +122,7 @@ test('a script with CR line endings and no-break spaces is parsed', async () => 
 });
 
 test('the documentation lists every limit', () => {
-  const page = readFileSync(path.join(projectRoot, 'docs/limits.md'), 'utf8');
+  const page = readFileSync(path.join(projectRoot, 'docs/reference/doctor.md'), 'utf8');
   const section = page.split('## Input files')[1]!.split('\n## ')[0]!;
   assert.deepEqual(
     [...section.matchAll(/\| (\d[^|]*) \|$/gm)].map(([, limit]) => limit),

@@ -12,7 +12,7 @@ const broker = (version: string, settings: Readonly<Record<string, string>>) => 
   return new ConfFile({ path: 'b.conf', role: 'broker', version, versionGiven: true, host: null, pairs });
 };
 
-test("settings that the reference server ignores are listed with their location, but not their value", () => {
+test('settings that the reference server ignores are listed with their location, but not their value', () => {
   const file = broker('5.3.3', {
     brokerName: 'a',
     transientStorePoolEnable: 'true',
@@ -36,7 +36,7 @@ test('keys that the release does not support are not listed as ignored', () => {
   );
 });
 
-test("a known issue that the reference server avoids names the source files that do so", () => {
+test('a known issue that the reference server avoids names the source files that do so', () => {
   const avoided = knownIssues().filter(({ ownServer }) => ownServer !== undefined);
   const namesFiles = (text: string) => {
     const files = text.match(/reference-impl\/\S+\.ts/g) ?? [];

@@ -162,7 +162,7 @@ export async function resolveRequest(
   const namedTo = options.to ?? (options.from?.startsWith('reference') ? 'reference:new' : undefined);
   if (namedTo === undefined && isAssumed)
     throw new SetupError(
-      "Your files name no release. Specify --from and --to, such as --from 4.9.7 --to 5.5.1. For the reference server, use --from reference:old or --from reference:new.",
+      'Your files name no release. Specify --from and --to, such as --from 4.9.7 --to 5.5.1. For the reference server, use --from reference:old or --from reference:new.',
     );
   const to = namedTo === undefined ? from : forThisRun(await targetOf(namedTo));
   let earlierRun: string | null = null;

@@ -159,7 +159,7 @@ export const rule: Rule = {
       consequence: 'Those ports serve only Raft traffic, so the broker never comes online.',
       remedy: 'List the addresses from jRaftControllerRPCAddr.',
       requirement: 'CTL-CFG-16',
-      proof: "the jRaft kernel is not implemented in the reference server",
+      proof: 'the jRaft kernel is not implemented in the reference server',
     },
   },
   check: (deployment) =>

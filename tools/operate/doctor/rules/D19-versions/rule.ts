@@ -104,7 +104,7 @@ export const rule: Rule = {
       remedy:
         'Check the whole upgrade before you start: controllers and brokers must move to 5.1.1 or later together, and the old and new on-disk formats are incompatible. The rehearse command tests it on copies.',
       requirement: 'CTL-CMP-18',
-      proof: "the protocol of 5.0.0 and 5.1.0 is not implemented in the reference server",
+      proof: 'the protocol of 5.0.0 and 5.1.0 is not implemented in the reference server',
     },
     'new-broker': {
       severity: 'error',
@@ -114,7 +114,7 @@ export const rule: Rule = {
       remedy:
         'Check the whole upgrade before you start: controllers and brokers must move to 5.1.1 or later together, and the old and new on-disk formats are incompatible. The rehearse command tests it on copies.',
       requirement: 'CTL-CMP-19',
-      proof: "the protocol of 5.0.0 and 5.1.0 is not implemented in the reference server",
+      proof: 'the protocol of 5.0.0 and 5.1.0 is not implemented in the reference server',
     },
     'mixed-controllers': {
       severity: 'error',
@@ -125,7 +125,7 @@ export const rule: Rule = {
         "Check the whole upgrade before you start: all controllers must be upgraded at the same time, and the brokers' epochs depend on the old controllers' data. The rehearse command tests it on copies.",
       requirement: 'CTL-UPG-09',
       reason: "The format of the controllers' log changed in 5.1.1.",
-      proof: "the protocol of 5.0.0 and 5.1.0 is not implemented in the reference server",
+      proof: 'the protocol of 5.0.0 and 5.1.0 is not implemented in the reference server',
     },
     'no-such-server': {
       severity: 'error',

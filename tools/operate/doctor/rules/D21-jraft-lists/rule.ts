@@ -45,7 +45,7 @@ export const rule: Rule = {
       consequence: 'The default lists three controllers on localhost.',
       remedy: 'Set both lists on every member.',
       requirement: 'CTL-CFG-16',
-      proof: "the jRaft kernel is not implemented in the reference server",
+      proof: 'the jRaft kernel is not implemented in the reference server',
     },
     separator: {
       severity: 'error',
@@ -55,7 +55,7 @@ export const rule: Rule = {
       remedy: 'Separate the entries with commas.',
       requirement: 'CTL-CFG-15',
       reason: 'jRaft splits its address lists at commas.',
-      proof: "the jRaft kernel is not implemented in the reference server",
+      proof: 'the jRaft kernel is not implemented in the reference server',
     },
     length: {
       severity: 'error',
@@ -64,7 +64,7 @@ export const rule: Rule = {
         "The leader's address is looked up by its position in the list, so a leader without an entry is unreachable.",
       remedy: 'Give each member of jRaftInitConf an entry in jRaftControllerRPCAddr, in the same order.',
       requirement: 'CTL-CFG-16',
-      proof: "the jRaft kernel is not implemented in the reference server",
+      proof: 'the jRaft kernel is not implemented in the reference server',
     },
     order: {
       severity: 'error',
@@ -72,7 +72,7 @@ export const rule: Rule = {
       consequence: "Brokers get another member's address instead of the leader's.",
       remedy: 'Use the same order in both lists.',
       requirement: 'CTL-CFG-16',
-      proof: "the jRaft kernel is not implemented in the reference server",
+      proof: 'the jRaft kernel is not implemented in the reference server',
     },
   },
   check: ({ controllers }) => controllers.filter(isJRaft).flatMap(findProblems),

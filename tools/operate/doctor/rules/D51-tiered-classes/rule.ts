@@ -37,7 +37,7 @@ export const rule: Rule = {
       consequence: 'The broker does not find the class, and cannot open its tiered store.',
       remedy: 'Use the class name of this release.',
       reason: 'The classes were moved in 5.3.0.',
-      proof: "the reference server has no tiered store",
+      proof: 'the reference server has no tiered store',
     },
   },
   check: ({ brokers }) => brokers.flatMap(findProblems),

@@ -26,7 +26,7 @@ export const rule: Rule = {
         'Set useReentrantLockWhenPutMessage = true, and use about as many threads as there are processors.',
       ),
       reason: 'The default lock is a spin lock, which suits few threads.',
-      proof: "the reference server has no send threads",
+      proof: 'the reference server has no send threads',
     },
   },
   check: ({ brokers }) => brokers.flatMap(findProblems),

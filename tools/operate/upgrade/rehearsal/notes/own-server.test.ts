@@ -7,7 +7,7 @@ import { ownServerNoticeOf } from './own-server.ts';
 const said = (from: string, to: string, argv: readonly string[]) =>
   ownServerNoticeOf(parseOneTarget(from), parseOneTarget(to), argv);
 
-test("a rehearsal on the reference server says so, and gives the full command for the real releases", () => {
+test('a rehearsal on the reference server says so, and gives the full command for the real releases', () => {
   const ownNotice = said('reference:old', 'reference:new', ['my conf/', '--goal', 'controller-mode'])!;
   assert.match(ownNotice.said, /the reference server, not Apache RocketMQ/);
   assert.match(
@@ -21,14 +21,14 @@ test('the suggested command replaces --from and --to, whether written with a spa
   assert.match(command, /rehearse -- a\/ --from apache:4\.9\.7 --to apache:5\.4\.0$/);
 });
 
-test("the suggested command keeps a profile, except that of the reference server", () => {
+test('the suggested command keeps a profile, except that of the reference server', () => {
   const kept = (...argv: string[]) => /-- (.*) --from/.exec(said('reference:old', 'reference:new', argv)!.command)![1];
   assert.equal(kept('--profile', 'compressed', 'a/'), 'a/');
   assert.equal(kept('--profile=compressed', '--to=reference:new', 'compressed'), 'compressed');
   assert.equal(kept('--profile', 'tuned', 'a/'), '--profile tuned a/');
 });
 
-test("a rehearsal of real releases has no notice about the reference server", () => {
+test('a rehearsal of real releases has no notice about the reference server', () => {
   assert.equal(said('apache:4.9.7', 'apache:5.3.3', ['a/']), null);
 });
 

@@ -20,7 +20,7 @@ test('if no release is named, the imitated one is compared, and the command for 
   const { advice, ownServer } = await adviceFor('cluster-to-controller-mode', 'reference:new', sampleControllers);
   assert.match(
     advice!,
-    /^Compared with 4\.9\.7, controller mode on 5\.3\.3 adds .*timerEnableRetryUntilSuccess = true.* docs\/reference\/comparison\.md/,
+    /^Compared with 4\.9\.7, controller mode on 5\.3\.3 adds .*timerEnableRetryUntilSuccess = true.* docs\/measurements\.md#modes-compared/,
   );
   assert.match(ownServer!.said, /only imitates 5\.3\.3\. .*name both releases, for example:$/);
   assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.5\.1$/);

@@ -15,11 +15,11 @@ const between = (from: string, to: string) => ({
   stores: new Map(),
 });
 
-test("a rehearsal on the reference server lists Apache RocketMQ as not rehearsed", () => {
+test('a rehearsal on the reference server lists Apache RocketMQ as not rehearsed', () => {
   const wayBack = { ms: 1, failure: null, messageCheck: null };
   const result = { script, run: run('held', 'held', 'held'), failover: null, wayBack };
   const [rehearsed, missing] = rehearsalScopeOf(between('reference:old', 'reference:new'), result);
-  assert.equal(rehearsed, "Rehearsed on this machine, with the reference server: all 3 steps; the rollback.");
+  assert.equal(rehearsed, 'Rehearsed on this machine, with the reference server: all 3 steps; the rollback.');
   assert.match(
     missing,
     /^Not rehearsed: Apache RocketMQ 4\.9\.7 and 5\.3\.3; a trial failover; the cost of failures; your own messages/,

@@ -37,7 +37,7 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
     assert.match(
       json.advice,
-      /^Compared with 5\.3\.4, 5\.5\.1 adds [^:]*: a master that loses its last slave .*comparison\.md\.$/,
+      /^Compared with 5\.3\.4, 5\.5\.1 adds [^:]*: a master that loses its last slave .*measurements\.md#modes-compared\.$/,
     );
   }
 });
@@ -57,7 +57,10 @@ test('a move into controller mode is warned of the losses of either release', as
   ]);
   assert.match(older, /^Compared with 4\.9\.7, [^:]*: as soon as one topic has a message type/m);
   assert.ok(newer.includes(warning));
-  assert.match(newer, /^Compared with .* loses its last slave .* losses in \d+ of \d+ simulated.*comparison\.md\.$/m);
+  assert.match(
+    newer,
+    /^Compared with .* loses its last slave .* losses in \d+ of \d+ simulated.*measurements\.md#modes-compared\.$/m,
+  );
 });
 
 test('the runbook lists every loss that its verdict counts, and the outages that have a workaround', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { recordedCosts } from '../../model/comparison/records.ts';
-import { comparisonPage, costsTable } from './comparison-page.ts';
+import { comparedLossesTable, costsTable } from './comparison-tables.ts';
 
 test('a cost is the median of the ratios within each round, and not a ratio of medians', () => {
   const rounds = [
@@ -24,9 +24,9 @@ test('a cost is the median of the ratios within each round, and not a ratio of m
   assert.deepEqual(row.match(/[\d.]+ \(.*?\)/g), ['0.80 (0.50–0.90)', '3.00 (3.00–3.00)', '0.25 (0.25–0.25)']);
 });
 
-test('a configuration has its losses by event and kind of message, and the findings of a language model', () => {
-  const [section] = /## three-min-2\n[^]*?\n## /.exec(comparisonPage())!;
-  assert.match(section, /\| Ordinary lost \| Timers lost \| Transactions lost \| Retries lost \| POP messages lost \|/);
-  assert.match(section, /^\| master-cut-off \| 30 \| \d+ in \d+ \|/m);
-  assert.match(section, /A language model's test lost 61 messages in a planned switch/);
+test('a configuration has its losses by event and kind of message', () => {
+  assert.match(
+    comparedLossesTable(),
+    /^\| `three-min-2` \| simulated \| \d+ of 210 \|.* master-cut-off \d+\/30 \| \d+ ordinary, .* POP \|$/m,
+  );
 });
