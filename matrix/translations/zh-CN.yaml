@@ -3405,8 +3405,6 @@
   "等待 {group} 的每个 Slave 达到 Master 稍早显示的 commitLogMaxOffset："
 "added by rehearse":
   "由 rehearse 添加"
-"Checks":
-  "检查项"
 "Paths are those of the files that you rehearsed with: edit the ones that your servers use. follow (docs/upgrade.md) gives each exact command, and checks each step.":
   "这里的路径来自演练所用的文件：请修改服务实际使用的文件。follow（docs/upgrade.zh-CN.md）会给出每条确切的命令，并检查每个步骤。"
 "Figures of the rehearsal":

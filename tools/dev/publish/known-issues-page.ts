@@ -82,19 +82,28 @@ function evidenceCell(issue: KnownIssue): string {
   const decided = proofRunsOf(issue).filter(({ outcome }) => outcome !== 'undecided');
   const onAffected = decided.filter(({ release }) => satisfies(release, issue.affected));
   const onFixed = decided.filter(({ release }) => isFixedIn(release, issue));
-  const afterFix = onFixed.length === 0 ? '' : `; passes on ${releasesText(onFixed, 'passed')}`;
-  return `reproduced on ${releasesText(onAffected, 'reproduced')}${afterFix}`;
+  return [
+    ...outcomeTexts(onAffected, 'reproduced', 'reproduced on', 'not on'),
+    ...outcomeTexts(onFixed, 'passed', 'passes on', 'has not passed on'),
+  ].join('; ');
 }
 
 /**
- * Lists the releases of these runs, with a count where only some runs had the wanted outcome: `5.3.3, 5.5.1 (2 of 3)`.
+ * Lists the releases that had the wanted outcome, with a count where only some runs did: `5.3.3, 5.5.1 (2 of 3)`. The
+ * releases that never had it follow in a text of their own.
  */
-function releasesText(runs: readonly ProofRun[], wanted: ProofOutcome): string {
-  const parts = [...Map.groupBy(runs, ({ release }) => release)].map(([release, ofRelease]) => {
-    const count = ofRelease.filter(({ outcome }) => outcome === wanted).length;
-    return count === ofRelease.length ? release : `${release} (${count} of ${ofRelease.length})`;
-  });
-  return parts.join(', ');
+function outcomeTexts(runs: readonly ProofRun[], wanted: ProofOutcome, prefix: string, neverPrefix: string): string[] {
+  const releases = Array.from(
+    Map.groupBy(runs, ({ release }) => release),
+    ([release, ofRelease]) => {
+      const count = ofRelease.filter(({ outcome }) => outcome === wanted).length;
+      return { count, text: count === ofRelease.length ? release : `${release} (${count} of ${ofRelease.length})` };
+    },
+  );
+  const listed = (opening: string, some: typeof releases) =>
+    some.length === 0 ? [] : [`${opening} ${some.map(({ text }) => text).join(', ')}`];
+  const { never = [], seen = [] } = Object.groupBy(releases, ({ count }) => (count === 0 ? 'never' : 'seen'));
+  return [...listed(prefix, seen), ...listed(neverPrefix, never)];
 }
 
 type Cells = (readonly [heading: string, text: string])[];

@@ -6,7 +6,7 @@ import { dir } from 'tmp-promise';
 import { evidenceOf, evidenceText } from './evidence.ts';
 import { type KnownIssue, knownIssues } from './known-issue.ts';
 import { type RecordedResult, type RecordedRun, recordedRuns, recordRun } from './recorded-results.ts';
-import { trackRecordPage } from '../../dev/publish/track-record-page.ts';
+import { knownIssuesPage } from '../../dev/publish/known-issues-page.ts';
 import { proofOutcomeOf } from './track-record.ts';
 
 const issue = {
@@ -78,10 +78,12 @@ test('runs accumulate, a run that is recorded again replaces itself, and a bad l
   assert.throws(() => recordRun(first, folder.path), /5\.3\.3\.ndjson:6 /);
 });
 
-test('the track record and the evidence agree on which issues are reproduced', () => {
-  const page = trackRecordPage();
-  for (const issue of knownIssues())
-    assert.equal(page.includes(`| [\`${issue.id}\`]`), evidenceOf(issue).level === 'reproduced', issue.id);
+test('the list of known issues and the evidence agree on which issues are reproduced', () => {
+  const rows = knownIssuesPage().split('\n');
+  for (const issue of knownIssues()) {
+    const row = rows.find((line) => line.includes(`<a id="${issue.id}">`)) ?? '';
+    assert.equal(row.includes('| reproduced on '), evidenceOf(issue).level === 'reproduced', issue.id);
+  }
 });
 
 test('an issue that was reported to Apache is confirmed only once Apache has fixed it', () => {
