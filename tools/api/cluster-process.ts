@@ -3,16 +3,12 @@ import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { keepProcessAlive } from './keep-alive.ts';
 import type { ClusterOperations, IpcReply, IpcRequest } from './operations.ts';
+import { entryPointOptions, fileOf } from '../base/paths/entry-points.ts';
 
-/**
- * The path of the child process's entry point. It has the same extension as this module: .ts in a checkout, and .js in
- * the published package.
- */
-const program = fileURLToPath(new URL(`./cluster-program${/\.\w+$/.exec(import.meta.url)![0]}`, import.meta.url));
+const program = fileOf('tools/api/cluster-program.ts');
 /** Environment variables that are meant for the user's process, and could disturb the child. */
 const withheldEnvVariables = ['NODE_OPTIONS', 'NODE_V8_COVERAGE', 'NODE_TEST_CONTEXT'];
 const lastErrorsMax = 4_000;
@@ -34,7 +30,7 @@ export class ClusterProcess {
     const env = Object.fromEntries(
       Object.entries(process.env).filter(([name]) => !withheldEnvVariables.includes(name)),
     );
-    this.#child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program], {
+    this.#child = spawn(process.execPath, [...entryPointOptions, program], {
       // In its own session, the child does not receive Ctrl-C. It exits when this process does.
       detached: true,
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],

@@ -4,12 +4,13 @@ import { projectRoot } from '../base/paths/project-root.ts';
 import { samplePath } from '../base/paths/user-folder.ts';
 import { helpColumns, silentCommandLine } from './program.ts';
 import { tableLines } from '../base/text/table.ts';
+import type { EntryPoint } from '../base/paths/entry-points.ts';
 
 /** One subcommand of `switchlab`. Each also has an npm script of the same name. */
 export interface SwitchlabCommand {
   readonly name: string;
-  /** The module that runs the command, relative to this file. */
-  readonly script: string;
+  /** The module that runs the command. */
+  readonly script: EntryPoint;
   readonly about: string;
   /** Example arguments, each with a description. Empty if the command's own help has examples. */
   readonly examples: readonly Example[];
@@ -19,14 +20,14 @@ export interface SwitchlabCommand {
 
 type Example = readonly [line: string, what: string, output?: 'for programs'];
 
-const bin = '../../reference-impl/bin';
+const bin = 'reference-impl/bin';
 /** Returns a sample's path relative to the working folder, against which servers resolve their files. */
 const sample = (file: string) => path.relative(process.cwd(), path.join(projectRoot, 'configs/samples', file));
 
 const main: readonly SwitchlabCommand[] = [
   {
     name: 'conformance',
-    script: './conformance.ts',
+    script: 'tools/cli/conformance.ts',
     about: 'tests a release, or a server of your own, against the documentation',
     examples: [
       ['--target 5.5.1 --tags @guide', 'the deployment guide, on a release of Apache RocketMQ'],
@@ -39,7 +40,7 @@ const main: readonly SwitchlabCommand[] = [
   },
   {
     name: 'matrix',
-    script: './matrix.ts',
+    script: 'tools/cli/matrix.ts',
     about: 'fills the compatibility table for every pair of an old and a new release',
     examples: [
       ['--old 4.9.7 --new 5.5.1 --no-reference', "the guide's table, on these releases only"],
@@ -50,7 +51,7 @@ const main: readonly SwitchlabCommand[] = [
   },
   {
     name: 'rehearse',
-    script: './rehearse.ts',
+    script: 'tools/cli/rehearse.ts',
     about: 'tries an upgrade on copies of your files and data, and writes a runbook',
     examples: [
       [
@@ -68,7 +69,7 @@ const main: readonly SwitchlabCommand[] = [
 const operating: readonly SwitchlabCommand[] = [
   {
     name: 'doctor',
-    script: './doctor.ts',
+    script: 'tools/cli/doctor.ts',
     about: 'finds errors in configuration files, or in a running cluster',
     examples: [
       [`${samplePath('production')} --version 5.5.1`, 'a sample: the files of all machines in one folder'],
@@ -82,7 +83,7 @@ const operating: readonly SwitchlabCommand[] = [
   },
   {
     name: 'releases',
-    script: './releases.ts',
+    script: 'tools/cli/releases.ts',
     about: 'gives the hazards of each release for your files, and their remedies',
     examples: [
       [`${samplePath('production')} --from 5.5.1`, 'a sample'],
@@ -91,7 +92,7 @@ const operating: readonly SwitchlabCommand[] = [
   },
   {
     name: 'follow',
-    script: './follow.ts',
+    script: 'tools/cli/follow.ts',
     about: 'guides you through a real upgrade, using the runbook of its rehearsal',
     examples: [
       ['runbook/ --live 127.0.0.1:9876', 'shows the next command, and detects when it is done'],
@@ -100,7 +101,7 @@ const operating: readonly SwitchlabCommand[] = [
   },
   {
     name: 'watch',
-    script: './watch.ts',
+    script: 'tools/cli/watch.ts',
     about: 'shows what happens in a running cluster: masters, in-sync replicas, sends',
     examples: [
       ['127.0.0.1:9876', 'a live view; in a pipe, one line per event'],
@@ -110,7 +111,7 @@ const operating: readonly SwitchlabCommand[] = [
   },
   {
     name: 'explain',
-    script: './explain.ts',
+    script: 'tools/cli/explain.ts',
     about: 'analyzes logs or pasted lines: what is wrong, and why the master changed',
     examples: [
       ['logs/', 'logs of brokers, controllers and NameServers, a folder for each machine'],
@@ -120,7 +121,7 @@ const operating: readonly SwitchlabCommand[] = [
   },
   {
     name: 'convert',
-    script: './convert.ts',
+    script: 'tools/cli/convert.ts',
     about: 'migrates a DLedger group and its messages to controller mode',
     examples: [
       ['a-0/store a-1/store a-2/store --to new --conf new.conf', 'the stopped stores of a whole group'],
@@ -134,7 +135,7 @@ const operating: readonly SwitchlabCommand[] = [
 const testing: readonly SwitchlabCommand[] = [
   {
     name: 'campaign',
-    script: './campaign.ts',
+    script: 'tools/cli/campaign.ts',
     about: 'looks for data loss by injecting random faults',
     examples: [
       ['--for 10m', "on Switchlab's own server"],
@@ -145,7 +146,7 @@ const testing: readonly SwitchlabCommand[] = [
   },
   {
     name: 'bisect',
-    script: './bisect.ts',
+    script: 'tools/cli/bisect.ts',
     about: 'finds the first release on which a scenario fails',
     examples: [
       ['my.feature:8', 'from 5.0.0 on'],
@@ -155,7 +156,7 @@ const testing: readonly SwitchlabCommand[] = [
   },
   {
     name: 'drill',
-    script: './drill.ts',
+    script: 'tools/cli/drill.ts',
     about: 'crash test: kills a broker under load and looks for lost messages',
     examples: [
       ['--moments 50', "50 kills of Switchlab's own broker"],
@@ -164,7 +165,7 @@ const testing: readonly SwitchlabCommand[] = [
   },
   {
     name: 'report',
-    script: './report.ts',
+    script: 'tools/cli/report.ts',
     about: 'compares, merges and shows the results of runs',
     examples: [
       ['compare before after', 'what has changed between the runs named before and after'],
@@ -173,7 +174,7 @@ const testing: readonly SwitchlabCommand[] = [
   },
   {
     name: 'requirements',
-    script: './requirements.ts',
+    script: 'tools/cli/requirements.ts',
     about: 'lists the documented requirements and the scenarios that test them',
     examples: [
       ['', 'count them; exit code 1 if one has neither a scenario nor a reason'],
@@ -183,7 +184,7 @@ const testing: readonly SwitchlabCommand[] = [
   },
   {
     name: 'list',
-    script: './list.ts',
+    script: 'tools/cli/list.ts',
     about: 'lists the names that other commands accept',
     examples: [
       ['targets', 'what can be tested'],
@@ -196,7 +197,7 @@ const testing: readonly SwitchlabCommand[] = [
 const running: readonly SwitchlabCommand[] = [
   {
     name: 'cluster',
-    script: './cluster.ts',
+    script: 'tools/cli/cluster.ts',
     about: 'starts and stops local clusters',
     examples: [
       ['up', 'a NameServer with an embedded controller, and two brokers'],
@@ -210,7 +211,7 @@ const running: readonly SwitchlabCommand[] = [
   },
   {
     name: 'clients',
-    script: './clients.ts',
+    script: 'tools/cli/clients.ts',
     about: "tries the features of Apache's Java clients on a cluster that `cluster up` has started",
     examples: [
       ['', 'every feature that the cluster supports'],
@@ -254,7 +255,7 @@ const running: readonly SwitchlabCommand[] = [
 const developing: readonly SwitchlabCommand[] = [
   {
     name: 'bench',
-    script: 'bench.ts',
+    script: 'tools/cli/bench.ts',
     about: 'measures throughput, start-up time and failover time',
     examples: [
       ['send', 'messages per second, latency, CPU'],
@@ -263,7 +264,7 @@ const developing: readonly SwitchlabCommand[] = [
   },
   {
     name: 'simulate',
-    script: '../../reference-impl/simulation/controllers/run.ts',
+    script: 'reference-impl/simulation/controllers/run.ts',
     about: "tests Switchlab's own controllers under simulated faults",
     examples: [
       ['--schedules 10000', 'more fault schedules'],

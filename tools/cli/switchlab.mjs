@@ -13,5 +13,6 @@ if (existsSync(new URL('switchlab.ts', import.meta.url))) {
   );
   process.exitCode = 3;
 } else {
-  await import('../../dist/tools/cli/switchlab.js');
+  process.setSourceMapsEnabled(true);
+  await import('../../dist/tools/cli/dispatch.js');
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
+import { fileOf } from '../base/paths/entry-points.ts';
 import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 import { startCommand } from '../base/command.fixture.ts';
 import { switchlabCommands, renderExamples, type SwitchlabCommand } from './commands.ts';
@@ -22,7 +23,7 @@ test('the npm scripts that run switchlab.ts are its commands and npm start', () 
   const expected = switchlabCommands.map(({ name }) => [name, `${entry} ${name}`]);
   expected.push(['start', `${entry} conformance --tags @start`]);
   assert.deepEqual(Object.fromEntries(behind), Object.fromEntries(expected));
-  for (const { script } of switchlabCommands) assert.ok(existsSync(path.resolve(import.meta.dirname, script)), script);
+  for (const { script } of switchlabCommands) assert.ok(existsSync(fileOf(script)), script);
 });
 
 const tooWide = (help: string) => help.split('\n').filter((line) => line.length > helpColumns);
@@ -36,7 +37,7 @@ test('the help of every command has examples and fits a terminal', async () => {
     const isDispatched = needsProcess(command) || command.name === 'list';
     const { exitCode, stdout } = await (isDispatched
       ? switchlab(command.name, '--help')
-      : runInProcess(command.script, ['--help']));
+      : runInProcess(path.basename(command.script), ['--help']));
     assert.equal(exitCode, 0, command.name);
     if ((stdout.match(/^ {2}--/gm) ?? []).length > 12) assert.match(stdout.split(/^ {2}--/m)[0]!, /Common options:\n$/);
     if (isDispatched) assert.ok(stdout.endsWith(examples), command.name);

@@ -9,6 +9,7 @@ import { SetupError } from '../errors.ts';
 import { resolveUserPath } from '../paths/user-folder.ts';
 import { readInputText } from './input-file.ts';
 import { inputLimits } from './input-limits.ts';
+import { parsedValueOf } from './parsed-yaml.ts';
 import { schemaErrorMap } from './schema-errors.ts';
 import { didYouMean, sortBySimilarity } from '../text/nearest.ts';
 import { parseYamlWithinLimits, describeBadWhitespace } from './yaml-documents.ts';
@@ -22,6 +23,10 @@ export function readYaml<S extends z.ZodType>(file: string, schema: S, where = n
 }
 
 export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: string): z.output<S> {
+  const value = parsedValueOf(text);
+  const checked = value === undefined ? null : schema.safeParse(value);
+  // The messages for mistakes need the document, which has the lines.
+  if (checked?.success) return checked.data;
   const lines = new LineCounter();
   const parsed = parseYamlWithinLimits(text, lines, { uniqueKeys: true });
   if ('why' in parsed) throw new SetupError(`${where}:${parsed.line} ${parsed.why}`);

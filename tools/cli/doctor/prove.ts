@@ -6,7 +6,8 @@ import type { Finding } from '../../operate/doctor/diagnose.ts';
 import type { ReferenceResolver } from '../../operate/doctor/references.ts';
 import type { RunReport, ScenarioResult } from '../../suite/report/types.ts';
 import { resultsFolder } from '../../base/paths/user-folder.ts';
-import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { entryPointOptions, fileOf } from '../../base/paths/entry-points.ts';
 
 const run = 'doctor-prove';
 
@@ -43,13 +44,7 @@ async function conformance(scenarios: readonly string[], say: (line: string) => 
   // Send the command's output to standard error, to keep it apart from the findings.
   await execa(
     process.execPath,
-    [
-      '--disable-warning=ExperimentalWarning',
-      path.join(import.meta.dirname, `../conformance${moduleExtension}`),
-      ...scenarios,
-      '--name',
-      run,
-    ],
+    [...entryPointOptions, fileOf('tools/cli/conformance.ts'), ...scenarios, '--name', run],
     {
       cwd: projectRoot,
       env: { SWITCHLAB_OUTPUT: resultsFolder(), INIT_CWD: projectRoot },

@@ -14,7 +14,7 @@ const base = ['tools/base', ...server('base')];
  * roles.
  */
 const clients = server('config remoting message client');
-const belowCluster = lab('judge run settings machine network targets access faults host');
+const belowCluster = lab('judge run settings machine bundles network targets access faults host');
 const belowTrial = [...base, ...clients, ...model('cluster known-issues'), ...belowCluster, ...lab('cluster traffic')];
 const wholeLab = [
   ...belowTrial,
@@ -55,8 +55,9 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/judge': [...base, ...server('message store'), ...model('known-issues'), ...lab('settings')],
   'tools/lab/run': [...base, ...lab('judge')],
   'tools/lab/machine': [...base, ...server('remoting'), ...lab('run')],
+  'tools/lab/bundles': [...base, ...model('known-issues'), ...lab('machine')],
   'tools/lab/network': [...base, ...server('remoting'), ...lab('run machine')],
-  'tools/lab/targets': [...base, ...server('config'), ...model('known-issues'), ...lab('settings machine')],
+  'tools/lab/targets': [...base, ...server('config'), ...model('known-issues'), ...lab('settings machine bundles')],
   'tools/lab/access': [...base, ...server('remoting tls'), ...model('deployment'), ...lab('settings targets')],
   'tools/lab/user-cluster': [...base, ...model('deployment'), ...lab('settings')],
   'tools/lab/faults': [...base, ...lab('settings machine network targets')],
@@ -131,7 +132,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'tools/dev/keys': [...base, ...server('config'), ...lab('machine targets'), ...operate('doctor')],
   'tools/dev/lint': [],
   'tools/dev/outputs': [...base, ...lab('machine'), ...suite('report conformance matrix')],
-  'tools/dev/package': [...base, ...lab('machine targets')],
+  'tools/dev/package': [...base, ...lab('machine bundles targets')],
   'tools/dev/patches': [...base, ...model('known-issues')],
   'tools/dev/publish': [
     ...wholeLab,

@@ -34,7 +34,7 @@ export async function buildArchive(outputFolder: string): Promise<string> {
   const root = path.join(scratch.path, name);
   const copy = (from: string, to = from) =>
     cpSync(path.join(projectRoot, from), path.join(root, to), { recursive: true });
-  compileDistribution(path.join(root, 'dist'));
+  await compileDistribution(path.join(root, 'dist'));
   copyManual(root);
   for (const file of ['package.json', ...dependencies.map(([folder]) => folder)]) copy(file);
   copy('tools/dev/package/launcher.sh', 'switchlab');

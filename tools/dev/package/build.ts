@@ -2,4 +2,4 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { compileDistribution } from './compile.ts';
 
-compileDistribution(path.join(projectRoot, 'dist'));
+await compileDistribution(path.join(projectRoot, 'dist'));

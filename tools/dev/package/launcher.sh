@@ -3,4 +3,4 @@
 here=$(dirname "$(readlink -f "$0")")
 SWITCHLAB_LAUNCHER=$0
 export SWITCHLAB_LAUNCHER
-exec "$here/bin/node" --disable-warning=ExperimentalWarning "$here/dist/tools/cli/switchlab.js" "$@"
+exec "$here/bin/node" --disable-warning=ExperimentalWarning --enable-source-maps "$here/dist/tools/cli/dispatch.js" "$@"

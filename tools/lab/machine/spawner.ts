@@ -1,7 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import path from 'node:path';
 import { Inconclusive } from '../../base/errors.ts';
-import { moduleExtension } from '../../base/paths/project-root.ts';
+import { entryPointOptions, fileOf } from '../../base/paths/entry-points.ts';
 
 export interface SpawnRequest {
   readonly name: string;
@@ -43,8 +42,8 @@ export class Spawner {
   #nextId = 0;
 
   constructor() {
-    this.#process = fork(path.join(import.meta.dirname, `spawner-program${moduleExtension}`), {
-      execArgv: ['--disable-warning=ExperimentalWarning'],
+    this.#process = fork(fileOf('tools/lab/machine/spawner-program.ts'), {
+      execArgv: [...entryPointOptions],
       stdio: ['ignore', 'ignore', 2, 'ipc'],
     });
     this.#process.unref();

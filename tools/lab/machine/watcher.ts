@@ -1,12 +1,11 @@
 import { once } from 'node:events';
 import { spawn } from 'node:child_process';
-import path from 'node:path';
 import { temporaryFolder } from './folders.ts';
 import { runMarkEnvVariable } from './marked-processes.ts';
-import { moduleExtension } from '../../base/paths/project-root.ts';
 import { assertOwned } from './ownership.ts';
+import { entryPointOptions, fileOf } from '../../base/paths/entry-points.ts';
 
-const program = path.join(import.meta.dirname, `watcher-program${moduleExtension}`);
+const program = fileOf('tools/lab/machine/watcher-program.ts');
 
 /**
  * Starts a small cleanup process. When this process exits, even by SIGKILL, the watcher kills all its descendants and
@@ -16,7 +15,7 @@ export function startCleanupProcess(folders: readonly string[]): AsyncDisposable
   for (const folder of folders) assertOwned(folder, 'private');
   const run = `${process.pid}-${Date.now()}`;
   const environment = process.env;
-  const watcher = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program, run, ...folders], {
+  const watcher = spawn(process.execPath, [...entryPointOptions, program, run, ...folders], {
     // In its own session, the watcher does not receive signals sent to the terminal's job.
     detached: true,
     // Only this process holds the write end of the pipe, so the pipe closes when this process exits.

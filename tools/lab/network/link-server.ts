@@ -4,10 +4,10 @@ import { temporaryFolder } from '../machine/folders.ts';
 import { reservePort } from '../machine/ports.ts';
 import { createProcess } from '../machine/processes.ts';
 import { SetupError } from '../../base/errors.ts';
-import { moduleExtension } from '../../base/paths/project-root.ts';
 import { discardEvent } from '../run/timeline.ts';
 import { linkServerClient } from './api-client.ts';
 import { findToxiproxy, howToGetToxiproxy } from './toxiproxy-binary.ts';
+import { entryPointOptions, fileOf } from '../../base/paths/entry-points.ts';
 
 /** The proxy server that carries every connection between the lab's servers. */
 export interface LinkServer extends AsyncDisposable {
@@ -34,7 +34,7 @@ interface Program {
 }
 
 const readyDeadlineMs = 10_000;
-const builtIn = path.join(import.meta.dirname, 'builtin', `program${moduleExtension}`);
+const builtIn = fileOf('tools/lab/network/builtin/program.ts');
 
 function wishedServer(): 'builtin' | 'toxiproxy' | null {
   const wish = process.env.SWITCHLAB_LINKS || null;
@@ -58,7 +58,7 @@ export async function startLinkServer({ runFolder, stop }: LinkServerOptions): P
     why = started.split('\n')[0]!.replace(/\.$/, '');
   }
   try {
-    const args = ['--disable-warning=ExperimentalWarning', builtIn];
+    const args = [...entryPointOptions, builtIn];
     const server = await start({ command: process.execPath, args, logFile: path.join(runFolder, 'links.log') });
     return { ...server, name: 'built-in', text: `Links: the built-in server, because ${why}.` };
   } catch (thrown) {

@@ -1,8 +1,7 @@
-import path from 'node:path';
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { Inconclusive } from '../../base/errors.ts';
-import { moduleExtension } from '../../base/paths/project-root.ts';
 import type { RelayOptions } from './relay.ts';
+import { entryPointOptions, fileOf } from '../../base/paths/entry-points.ts';
 
 export interface RelayRequest {
   readonly options: Omit<RelayOptions, 'watch' | 'hold'>;
@@ -41,8 +40,8 @@ export async function openRelayOnThread(options: RelayRequest['options']): Promi
  * a failure of the servers.
  */
 function startThread(): Worker {
-  const worker = new Worker(path.join(import.meta.dirname, `relay-program${moduleExtension}`), {
-    execArgv: ['--disable-warning=ExperimentalWarning'],
+  const worker = new Worker(fileOf('tools/lab/network/relay-program.ts'), {
+    execArgv: [...entryPointOptions],
   });
   worker.unref();
   return worker.once('exit', () => (thread = undefined));

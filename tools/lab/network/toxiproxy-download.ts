@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { rename, writeFile } from 'node:fs/promises';
-import http from 'node:http';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
 import { within } from '../../base/waiting/within.ts';
@@ -94,7 +93,8 @@ async function fetchWhole({ url, headers }: Address, { answerMs, wholeMs, stop }
  */
 function useProxies(): () => void {
   try {
-    return http.setGlobalProxyFromEnv?.() ?? (() => undefined);
+    // An import of this module would load all of Node's HTTP client in every thread.
+    return process.getBuiltinModule('node:http').setGlobalProxyFromEnv?.() ?? (() => undefined);
   } catch {
     throw new Error('HTTPS_PROXY or HTTP_PROXY is not a valid proxy URL'); // Node's message could reveal a password
   }

@@ -9,6 +9,7 @@ import { startProgram } from './client-program.ts';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { signingEnvironment } from './signing.ts';
 import { clientJars, javaArguments } from './java-client.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
 
 /**
  * The client features that can be tested, by their names in `features/Features.java`. The `grpc` features need a Proxy.
@@ -46,9 +47,9 @@ export interface ClientFeatureRun {
 
 const shownMax = 5;
 const version = '5.3.3';
-const sourceFolder = path.join(import.meta.dirname, 'features');
+const sourceFolder = path.join(projectRoot, 'tools/lab/stock-clients/features');
 /** The source file for signing requests, which is shared with the programs in the `java` folder. */
-const signing = path.join(import.meta.dirname, 'java', 'Signing.java');
+const signing = path.join(projectRoot, 'tools/lab/stock-clients/java/Signing.java');
 
 /**
  * Fetches the clients' jars and compiles the programs, both cached. Throws `SetupError`.

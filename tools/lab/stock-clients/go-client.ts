@@ -3,8 +3,9 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { cachedBuild } from './cached-build.ts';
 import type { StockClient } from './client-program.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
 
-const sourceFolder = path.join(import.meta.dirname, 'go');
+const sourceFolder = path.join(projectRoot, 'tools/lab/stock-clients/go');
 /** How long the Go build may take. The first build downloads and compiles the client and all its dependencies. */
 const buildDeadlineMs = 240_000;
 /** The Go client's route polling interval, `_PullNameServerInterval`, which is not configurable. */

@@ -8,6 +8,7 @@ import { skipVerificationOption } from '../targets/class-data-archives.ts';
 import { cachedJavaBuild } from './cached-build.ts';
 import { clientArchiveOptions } from './client-archive.ts';
 import type { StockClient } from './client-program.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
 
 type ClientVersion = '4.9.7' | '5.3.3';
 export const grpcVersion = '5.0.8';
@@ -44,7 +45,7 @@ const javaOptions = [
 ];
 /** The route polling interval of these programs. A stock client's default is 30 s. */
 const routePollMs = 1_000;
-const sourceFolder = path.join(import.meta.dirname, 'java');
+const sourceFolder = path.join(projectRoot, 'tools/lab/stock-clients/java');
 const programs = { producer: 'StockProducer', consumer: 'StockConsumer' } as const;
 
 /** Fetches the jars and compiles the programs, both into the user's cache. Throws `SetupError`. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs';
+import { readFileSync, statSync, utimesSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
@@ -29,18 +29,6 @@ test('each program is bundled into one self-contained file, which is reused whil
     const { stdout } = await execa(process.execPath, [program, '-h']);
     assert.match(stdout, new RegExp(`usage: ${path.basename(program, '.cjs')}`, 'i'));
   }
-});
-
-test('bundles of other source versions are deleted after a day', (t) => {
-  const inUse = path.dirname(bundled().broker);
-  const young = `${inUse}-young`;
-  const old = `${inUse}-old`;
-  t.after(() => rmSync(young, { recursive: true, force: true }));
-  mkdirSync(young, { recursive: true });
-  mkdirSync(old, { recursive: true });
-  for (const folder of [old, inUse]) utimesSync(folder, new Date(0), new Date(0));
-  bundled();
-  assert.deepEqual([inUse, young, old].map(existsSync), [true, true, false]);
 });
 
 test('child processes of a run reuse the bundles that its first process built', (t) => {

@@ -1,8 +1,7 @@
-import path from 'node:path';
 import { execa } from 'execa';
 import { processRegistry } from '../machine/process-registry.ts';
 import type { SendMeasurement, MeasureOptions } from './measured-sends.ts';
-import { moduleExtension } from '../../base/paths/project-root.ts';
+import { entryPointOptions, fileOf } from '../../base/paths/entry-points.ts';
 
 /** The input of the sending subprocess, passed as JSON in its only argument. */
 export interface SendProcessInput extends Omit<MeasureOptions, 'client' | 'serializeType'> {
@@ -18,12 +17,12 @@ export interface SubprocessMeasurement extends SendMeasurement {
   readonly ownCpuSeconds: number;
 }
 
-const program = path.join(import.meta.dirname, `sends-program${moduleExtension}`);
+const program = fileOf('tools/lab/traffic/sends-program.ts');
 
 /** Runs `measureSends` in a subprocess, so that it does not compete with the caller's event loop. */
 export async function measureSendsInSubprocess(order: SendProcessInput): Promise<SubprocessMeasurement> {
   const registry = await processRegistry();
-  const args = ['--disable-warning=ExperimentalWarning', program, JSON.stringify(order)];
+  const args = [...entryPointOptions, program, JSON.stringify(order)];
   const child = execa(process.execPath, args, { stderr: 'inherit' });
   if (child.pid !== undefined) registry.add(child.pid);
   const { stdout } = await child;

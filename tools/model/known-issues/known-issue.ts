@@ -5,6 +5,7 @@ import { globSync } from 'node:fs';
 import { gtr, satisfies } from 'semver';
 import { z } from 'zod';
 import { t, translated } from '../../base/text/language.ts';
+import { precomputed } from '../../base/input/precomputed.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { mustBeMessage } from '../../base/input/schema-errors.ts';
 import { optionalWithDefault, requirementIdSchema, textSchema, versionSchema } from '../../base/input/settings-file.ts';
@@ -199,11 +200,14 @@ let read: readonly KnownIssue[] | undefined;
 
 /** All known issues, most harmful first. */
 export function knownIssues(): readonly KnownIssue[] {
-  read ??= globSync('*.yaml', { cwd: folder })
+  return (read ??= precomputed('known-issues', readKnownIssues));
+}
+
+function readKnownIssues(): KnownIssue[] {
+  return globSync('*.yaml', { cwd: folder })
     .sort()
     .map((file) => Object.assign(readYaml(path.join(folder, file), issueFile), { id: path.parse(file).name }))
     .sort((a, b) => harmRank(a.harm) - harmRank(b.harm));
-  return read;
 }
 
 /** Whether the issue occurs without any rare timing: either in normal operation, or after a single ordinary failure. */

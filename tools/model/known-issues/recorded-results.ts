@@ -8,6 +8,7 @@
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
+import { precomputed } from '../../base/input/precomputed.ts';
 import { memoizeByIdentity } from '../../base/memoized.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { sortNewestFirst } from './apache-releases.ts';
@@ -131,14 +132,15 @@ export function recordedRuns(folder = resultsFolder): readonly RecordedRun[] {
  * release.
  */
 export function allRecordedRuns(folder = resultsFolder): readonly RecordedRun[] {
-  if (!cache.has(folder)) {
-    const releases = sortNewestFirst(globSync('[0-9]*.ndjson', { cwd: folder }).map((file) => path.parse(file).name));
-    cache.set(
-      folder,
-      releases.flatMap((release) => runsOf(release, folder)),
-    );
-  }
-  return cache.get(folder)!;
+  const read = () => readAllRuns(folder);
+  return cache.getOrInsertComputed(folder, () =>
+    folder === resultsFolder ? precomputed('recorded-runs', read) : read(),
+  );
+}
+
+function readAllRuns(folder: string): RecordedRun[] {
+  const releases = sortNewestFirst(globSync('[0-9]*.ndjson', { cwd: folder }).map((file) => path.parse(file).name));
+  return releases.flatMap((release) => runsOf(release, folder));
 }
 
 /** The value that is used as the release in the records of Switchlab's own server. */
@@ -161,7 +163,8 @@ export function recordRun({ release, results, ...run }: RecordedRun, folder = re
   const earlier = storedRuns(file).get(runKey(run));
   const changes = recordChangesToAppend(earlier?.lines ?? [], results);
   if (earlier === undefined || changes.length > 0) appendRecords(file, [{ run }, ...changes]);
-  cache.delete(folder);
+  // Read the files now, because the precomputed runs lack this one.
+  cache.set(folder, readAllRuns(folder));
 }
 
 interface StoredRun {
@@ -203,7 +206,11 @@ export function isResultOfRelease(release: string, { releases }: RecordedResult)
   return release === referenceRelease || (releases?.includes(release) ?? true);
 }
 
-/** Whether a known issue showed in a result, in a step or in the final audit. */
-export function showsIssue({ issues = [], noted = [] }: RecordedResult, id: string): boolean {
-  return issues.includes(id) || noted.includes(id);
+/** The known issues that showed in a result, in a step or in the final audit. */
+export function issuesShownBy({ issues = [], noted = [] }: RecordedResult): string[] {
+  return [...issues, ...noted];
+}
+
+export function showsIssue(result: RecordedResult, id: string): boolean {
+  return issuesShownBy(result).includes(id);
 }

@@ -10,6 +10,7 @@ import { assertPartsInstalled, installApache } from '../../lab/targets/apache-in
 import { cachedJavaBuild } from '../../lab/stock-clients/cached-build.ts';
 import { javaArguments } from '../../lab/stock-clients/java-client.ts';
 import { withServerJvmOptions } from './java-options.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
 
 export const clientVersion = '5.3.3';
 
@@ -36,7 +37,7 @@ export interface ClientLoadOptions {
   readonly folder: string;
 }
 
-const sourceFolder = path.join(import.meta.dirname, 'java');
+const sourceFolder = path.join(projectRoot, 'tools/suite/bench/java');
 
 /**
  * Downloads the client and compiles the load program into the user's cache. Returns the class path. Throws

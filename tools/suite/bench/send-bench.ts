@@ -13,7 +13,7 @@ import {
 } from '../../lab/traffic/sends-subprocess.ts';
 import { benchTopologies, startBenchCluster } from './bench-cluster.ts';
 import { median, formatBenchTable } from './table.ts';
-import { moduleExtension } from '../../base/paths/project-root.ts';
+import { fileOf } from '../../base/paths/entry-points.ts';
 
 interface Receiver {
   readonly namesrvAddrs: readonly string[];
@@ -74,11 +74,7 @@ async function startNaive(resources: AsyncDisposableStack): Promise<Receiver> {
   const server = createProcess({
     name: 'naive',
     command: process.execPath,
-    args: [
-      '--disable-warning=ExperimentalWarning',
-      path.join(import.meta.dirname, `naive-server${moduleExtension}`),
-      String(port),
-    ],
+    args: ['--disable-warning=ExperimentalWarning', fileOf('tools/suite/bench/naive-server.ts'), String(port)],
     env: {},
     workingFolder: folder.path,
     logFile: path.join(folder.path, 'naive.log'),

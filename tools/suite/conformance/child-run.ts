@@ -1,10 +1,10 @@
-import path from 'node:path';
 import { execa } from 'execa';
 import { SetupError } from '../../base/errors.ts';
-import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport } from '../report/types.ts';
+import { entryPointOptions, fileOf } from '../../base/paths/entry-points.ts';
 
-const program = path.join(import.meta.dirname, `../../cli/conformance${moduleExtension}`);
+const program = fileOf('tools/cli/conformance.ts');
 /**
  * Hides GitHub's environment variables from the child. Otherwise GitHub would show the child run's expected failures as
  * errors of the job.
@@ -20,7 +20,7 @@ export async function runInChild(
 ): Promise<{ readonly report: RunReport }> {
   const { stdout, stderr } = await execa(
     process.execPath,
-    ['--disable-warning=ExperimentalWarning', program, ...args, '--name', name, '--no-confirm', '--json'],
+    [...entryPointOptions, program, ...args, '--name', name, '--no-confirm', '--json'],
     {
       cwd: projectRoot,
       env: { ...withoutAnnotations, ...env },

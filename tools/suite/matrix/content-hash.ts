@@ -3,7 +3,7 @@ import { type Dirent, globSync, existsSync, readdirSync, readFileSync, statSync 
 import path from 'node:path';
 import { execaSync } from 'execa';
 import { parse } from 'yaml';
-import { isInstalledPackage, moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
+import { isInstalledPackage, projectRoot } from '../../base/paths/project-root.ts';
 import { compatibilityFeatureFiles } from '../report/compatibility.ts';
 import { parseUserProgram } from '../../lab/stock-clients/program/user-program.ts';
 
@@ -12,7 +12,7 @@ import { parseUserProgram } from '../../lab/stock-clients/program/user-program.t
  * not hashed, because both link servers pass the same tests, and a cell whose fault had no effect is not cached.
  */
 const suiteFiles = [
-  isInstalledPackage ? 'package.json' : 'package-lock.json',
+  'package-lock.json',
   'configs/{topologies,profiles}/**',
   'matrix/known-issues/**',
   'matrix/{releases,since}.yaml',
@@ -21,8 +21,8 @@ const suiteFiles = [
   'tools/lab/!(stock-clients)/**',
   'tools/model/cluster/**',
   'tools/model/known-issues/**',
-  `tools/suite/report/{credit,decide,evidence,failure-details,known-issues,loss,lost-messages,messages,types}${moduleExtension}`,
-  `tools/cli/conformance{,/conformance-options}${moduleExtension}`,
+  `tools/suite/report/{credit,decide,evidence,failure-details,known-issues,loss,lost-messages,messages,types}.ts`,
+  `tools/cli/conformance{,/conformance-options}.ts`,
   'tools/suite/conformance/**',
   'reference-impl/{base,config,remoting,message,client,admin}/**',
 ];
@@ -107,7 +107,7 @@ export function hashOf(parts: readonly string[]): string {
  * then look current.
  */
 export function sourceContents(patterns: readonly string[]): string[] {
-  return [...new Set(patterns.flatMap(filesOf))]
+  return [...new Set((isInstalledPackage ? ['digest'] : patterns).flatMap(filesOf))]
     .sort()
     .flatMap((file) => [path.relative(projectRoot, file), readFileSync(file, 'latin1')]);
 }

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { SetupError } from '../../base/errors.ts';
 import { textSchema } from '../../base/input/settings-file.ts';
 import { isInstalledPackage, projectRoot } from '../../base/paths/project-root.ts';
-import { bundleWithChanges } from '../../lab/targets/bundle.ts';
+import { bundleWithChanges } from '../../lab/bundles/servers.ts';
 import { referenceCacheFolder } from '../../lab/targets/reference-programs.ts';
 
 export const sourceChange = z.strictObject({

@@ -3,6 +3,7 @@ import type { Target } from '../../targets/target.ts';
 import { cachedJavaBuild } from '../cached-build.ts';
 import { clientJars, javaArguments, javaTools } from '../java-client.ts';
 import { prepareIfToolsInstalled } from '../stock-client.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
 
 export interface ProbeProgram {
   /** The release of the remoting client. */
@@ -11,7 +12,7 @@ export interface ProbeProgram {
   javaArguments(args: readonly string[], folder: string): Promise<string[]>;
 }
 
-const source = (name: string) => path.join(import.meta.dirname, name);
+const source = (name: string) => path.join(projectRoot, 'tools/lab/stock-clients/probes', name);
 
 /**
  * Fetches Apache's clients for brokers of this target, and compiles `Probes.java`. Throws like `prepareStockClient`.

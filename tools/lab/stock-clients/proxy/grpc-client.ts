@@ -2,9 +2,10 @@ import path from 'node:path';
 import { cachedJavaBuild } from '../cached-build.ts';
 import type { StockClient } from '../client-program.ts';
 import { clientJars, grpcVersion, javaArguments } from '../java-client.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
 
-const sourceFolder = path.join(import.meta.dirname, 'java');
-const protocolSource = path.join(import.meta.dirname, '../java/Protocol.java');
+const sourceFolder = path.join(projectRoot, 'tools/lab/stock-clients/proxy/java');
+const protocolSource = path.join(projectRoot, 'tools/lab/stock-clients/java/Protocol.java');
 const programs = { producer: 'GrpcProducer', consumer: 'GrpcConsumer' } as const;
 /** The interval at which the lab's Proxy refreshes its routes. The gRPC client sends everything through the Proxy. */
 const routePollMs = 1_000;

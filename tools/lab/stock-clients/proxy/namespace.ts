@@ -1,13 +1,13 @@
 // Runs a server in a network namespace that has only loopback. Unix sockets are not
 // confined to a namespace, so they carry its connections in and out, with the same port numbers on both sides.
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { ProcessExit, Unsupported } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { type ProgramRun, startProgram } from '../client-program.ts';
 import { forwardConnections, type PortOrSocketPath } from './forward.ts';
+import { entryPointOptions, fileOf } from '../../../base/paths/entry-points.ts';
 
 export interface NamespaceLaunchSpec extends Pick<ProgramRun, 'command' | 'args'> {
   readonly forwards: readonly (readonly [from: PortOrSocketPath, to: PortOrSocketPath])[];
@@ -31,7 +31,7 @@ export interface IsolatedServerOptions extends ProgramRun {
  */
 const unshare = ['--net', '--map-root-user', '--pid', '--fork', '--kill-child'];
 /** The helper program has the same extension as this module: .ts in a checkout, .js in the package. */
-const program = fileURLToPath(new URL(`./namespace-program${path.extname(import.meta.url)}`, import.meta.url));
+const program = fileOf('tools/lab/stock-clients/proxy/namespace-program.ts');
 const startDeadline = { deadlineMs: 90_000 };
 
 /**
@@ -67,7 +67,7 @@ export async function startIsolatedServer({
     ...entries.map((entry) => [socketOf(entry), entry] as const),
   ];
   const order: NamespaceLaunchSpec = { command, args, forwards, port };
-  const node = [process.execPath, '--disable-warning=ExperimentalWarning', program, JSON.stringify(order)];
+  const node = [process.execPath, ...entryPointOptions, program, JSON.stringify(order)];
   let isReady = false;
   const started = resources.use(
     await startProgram({ ...run, command: 'unshare', args: [...unshare, ...node] }, () => void (isReady = true)),

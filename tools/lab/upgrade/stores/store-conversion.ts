@@ -4,12 +4,12 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { processRegistry } from '../../machine/process-registry.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
-import { moduleExtension, projectRoot } from '../../../base/paths/project-root.ts';
 import type { SiteMember } from '../site.ts';
 import { storeOfStopped } from './store-files.ts';
 import { removeOwnedAsync } from '../../machine/ownership.ts';
+import { entryPointOptions, fileOf } from '../../../base/paths/entry-points.ts';
 
-const program = path.join(projectRoot, `tools/cli/convert${moduleExtension}`);
+const program = fileOf('tools/cli/convert.ts');
 /** The suffix of an old store that has been replaced by its conversion. */
 const oldMark = '-dledger';
 /** The suffix that the `convert` command gives a new store. */
@@ -33,7 +33,7 @@ export async function convertStores(members: readonly SiteMember[]): Promise<Con
   const { configFile } = members[0]!.prepared;
   const args = [...stores, '--conf', configFile, '--members', String(members.length)];
   const registry = await processRegistry();
-  const child = execa(process.execPath, ['--disable-warning=ExperimentalWarning', program, ...args], {
+  const child = execa(process.execPath, [...entryPointOptions, program, ...args], {
     reject: false,
     ipc: true,
   });

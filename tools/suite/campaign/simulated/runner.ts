@@ -1,7 +1,5 @@
 import { once } from 'node:events';
-import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { moduleExtension } from '../../../base/paths/project-root.ts';
 import { fullDiskText } from '../../../base/system-errors.ts';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
 import type { SimulationRunTrace } from '../../../lab/host/simulated/inventory.ts';
@@ -10,6 +8,7 @@ import type { SimulatedRun } from './simulate.ts';
 import { type SimulatedVerdict, judgeSimulatedRun } from './verdict.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
 import type { SimulatedScenarioRequest, ScenarioRun } from './simulate-scenario.ts';
+import { entryPointOptions, fileOf } from '../../../base/paths/entry-points.ts';
 
 export interface SimulatedSetup {
   readonly build: SimulatorBuild;
@@ -90,11 +89,11 @@ export class SimulationRunner implements AsyncDisposable {
 }
 
 function startThread(workerData: SimulatorBuild, onError: (error: Error) => void) {
-  const program = path.join(import.meta.dirname, `runner-program${moduleExtension}`);
+  const program = fileOf('tools/suite/campaign/simulated/runner-program.ts');
   const worker = new Worker(program, {
     workerData,
     resourceLimits: { maxYoungGenerationSizeMb: 192 },
-    execArgv: ['--disable-warning=ExperimentalWarning'],
+    execArgv: [...entryPointOptions],
   });
   worker.on('error', onError);
   return { worker, exited: new Promise((resolve) => worker.once('exit', resolve)) };

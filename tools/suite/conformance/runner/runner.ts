@@ -1,13 +1,12 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
-import path from 'node:path';
 import { type RunSettings, settingsToEnv } from '../../../lab/settings/run-settings.ts';
 import type { PlacedStep } from '../selection/step-fit.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { RunnerCommand, RunnerMessage } from './runner-messages.ts';
 import type { ScenarioSelection } from './step-library.ts';
-import { moduleExtension } from '../../../base/paths/project-root.ts';
 import { SetupError } from '../../../base/errors.ts';
+import { entryPointOptions, fileOf } from '../../../base/paths/entry-points.ts';
 
 export type ScenarioEvent = Extract<RunnerMessage, { what: 'begins' | 'step' | 'ended' }>;
 
@@ -29,8 +28,8 @@ export class ScenarioRunnerProcess implements AsyncDisposable {
    * @param settings the settings known so far; each call of `run` passes the complete settings
    */
   constructor(settings: RunSettings, stop: AbortSignal) {
-    this.#process = fork(path.join(import.meta.dirname, `runner-program${moduleExtension}`), {
-      execArgv: ['--disable-warning=ExperimentalWarning', ...v8Options],
+    this.#process = fork(fileOf('tools/suite/conformance/runner/runner-program.ts'), {
+      execArgv: [...entryPointOptions, ...v8Options],
       env: { ...process.env, ...settingsToEnv(settings) },
       // Send the steps' own output to stderr, so that it does not mix with the command's output.
       stdio: ['ignore', 2, 2, 'ipc'],

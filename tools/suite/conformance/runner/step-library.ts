@@ -1,12 +1,15 @@
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { mergeTraits, prerequisites, type StepTraits } from '../../../lab/settings/step-traits.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
+import { lineSuffixPattern } from '../selection/select-scenarios.ts';
 import type { PlacedStep } from '../selection/step-fit.ts';
 import { DataTable } from '@cucumber/cucumber';
 import { type ISupportCodeLibrary, loadConfiguration, loadSupport } from '@cucumber/cucumber/api';
-import { moduleExtension, projectRoot } from '../../../base/paths/project-root.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { fileOf } from '../../../base/paths/entry-points.ts';
 
-/** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`. */
+/** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`, one for each file. */
 export interface ScenarioSelection {
   readonly paths: readonly string[];
   /** The `scenarioLocationKey` of the scenarios that start before all others, in order. */
@@ -15,13 +18,26 @@ export interface ScenarioSelection {
 
 export const cucumberEnvironment = { cwd: projectRoot };
 
-const ownSteps = `steps/**/*${moduleExtension}`;
+/** Relative, because Cucumber takes it for a glob pattern, and the project's path may have special characters. */
+const ownSteps = path.relative(projectRoot, fileOf('tools/suite/conformance/runner/all-steps.ts'));
+const orderPlugin = pathToFileURL(fileOf('tools/suite/conformance/runner/order-plugin.ts')).href;
 
 export async function runConfigurationOf({ paths, first = [] }: ScenarioSelection, parallel = 0, steps = ownSteps) {
-  const plugin = first.length === 0 ? [] : [new URL(`order-plugin${moduleExtension}`, import.meta.url).href];
-  const provided = { paths: [...paths], parallel, import: [steps], plugin, pluginOptions: { first: [...first] } };
+  const files = paths.map(splitLines);
+  const provided = {
+    paths: files.map(({ uri }) => uri),
+    parallel,
+    import: [steps],
+    plugin: [orderPlugin],
+    pluginOptions: { files, first: [...first] },
+  };
   const { runConfiguration } = await loadConfiguration({ file: false, provided }, cucumberEnvironment);
   return runConfiguration;
+}
+
+function splitLines(place: string): { uri: string; lines: number[] } {
+  const uri = place.replace(lineSuffixPattern, '');
+  return { uri, lines: place.slice(uri.length).split(':').slice(1).map(Number) };
 }
 
 /** A step definition: its text with `{…}` parameters, and its source location. */
@@ -63,7 +79,7 @@ export type ParameterValues = ReadonlyMap<string, readonly string[]>;
  * environment.
  */
 export async function loadParameterValues(): Promise<ParameterValues> {
-  const file = path.join(projectRoot, `steps/support/params${moduleExtension}`);
+  const file = fileOf('steps/support/params.ts');
   return ((await import(file)) as { parameterExamples: ParameterValues }).parameterExamples;
 }
 

@@ -1,9 +1,10 @@
 import path from 'node:path';
-import { bundleWithChanges } from '../../../lab/targets/bundle.ts';
+import { bundleWithChanges } from '../../../lab/bundles/servers.ts';
 import { referenceCacheFolder } from '../../../lab/targets/reference-programs.ts';
 import type { Mutant } from './draw.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
 
-const switchModule = path.join(import.meta.dirname, 'inside-server.ts');
+const switchModule = path.join(projectRoot, 'tools/suite/planted/mutants/inside-server.ts');
 
 /** Builds a server with each mutant behind a switch, and returns the folder of its programs. */
 export async function buildWithMutants(mutants: readonly Mutant[]): Promise<string> {
