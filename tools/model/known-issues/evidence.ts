@@ -2,7 +2,7 @@ import { satisfies, sort } from 'semver';
 import { memoizeByIdentity } from '../../base/memoized.ts';
 import { t, translated } from '../../base/text/language.ts';
 import type { KnownIssue } from './known-issue.ts';
-import { isResultOfRelease, type RecordedRun, recordedRuns, showsIssue } from './recorded-results.ts';
+import { isResultOfRelease, issuesShownBy, type RecordedRun, recordedRuns, showsIssue } from './recorded-results.ts';
 import { proofRunsOf, runsOfRole } from './track-record.ts';
 
 export interface IssueEvidence {
@@ -27,15 +27,18 @@ function memoizeByIssueAndRuns<T>(answer: (issue: KnownIssue, runs: readonly Rec
   return (issue: KnownIssue, runs = recordedRuns()): T => answersIn(runs)(issue);
 }
 
+const issuesShownIn = memoizeByIdentity(
+  ({ release, results }: RecordedRun) =>
+    new Set(results.filter((result) => isResultOfRelease(release, result)).flatMap(issuesShownBy)),
+);
+
 export const evidenceOf = memoizeByIssueAndRuns((issue, runs): IssueEvidence => {
   const affectedAmong = (found: readonly { readonly release: string }[]) =>
     found.map(({ release }) => release).filter((release) => satisfies(release, issue.affected));
   const reproduced = affectedAmong(proofRunsOf(issue, runs).filter(({ outcome }) => outcome === 'reproduced'));
   if (reproduced.length > 0 && issue.notReproduced === undefined)
     return { level: 'reproduced', releases: sort([...new Set(reproduced)]) };
-  const credited = runsOfRole(issue, runs).filter(({ release, results }) =>
-    results.some((result) => isResultOfRelease(release, result) && showsIssue(result, issue.id)),
-  );
+  const credited = runsOfRole(issue, runs).filter((run) => issuesShownIn(run).has(issue.id));
   const observed = sort([...new Set([...issue.seen, ...affectedAmong(credited)])]);
   if (observed.length > 0) return { level: 'observed', releases: observed };
   const isReported = issue.references.some((url) => /\/issues\/\d+|CVE-/.test(url));

@@ -1,5 +1,6 @@
 // Summarizes what the recorded runs show about a known issue.
 import { gte, satisfies } from 'semver';
+import { memoizeByIdentity } from '../../base/memoized.ts';
 import type { KnownIssue } from './known-issue.ts';
 import { type RecordedResult, type RecordedRun, recordedRuns, showsIssue } from './recorded-results.ts';
 
@@ -18,6 +19,11 @@ export interface ProofRun {
 
 type Issue = Pick<KnownIssue, 'id' | 'role' | 'proof' | 'affected' | 'fixed'>;
 
+const outlineOf = (scenario: string): string => scenario.split('/', 1)[0]!;
+const resultsByOutline = memoizeByIdentity((results: readonly RecordedResult[]) =>
+  Map.groupBy(results, ({ scenario }) => outlineOf(scenario)),
+);
+
 /** Returns the runs in which the server role that has the issue ran the tested release. */
 export function runsOfRole({ role }: Pick<KnownIssue, 'role'>, runs: readonly RecordedRun[]): RecordedRun[] {
   return runs.filter((run) => run.role === undefined || run.role === role);
@@ -29,7 +35,7 @@ export function proofRunsOf(issue: Issue, runs = recordedRuns()): ProofRun[] {
   if (wanted === undefined) return [];
   return runsOfRole(issue, runs)
     .flatMap(({ release, results }) => {
-      const scenarioResults = results.filter(
+      const scenarioResults = (resultsByOutline(results).get(outlineOf(wanted)) ?? []).filter(
         ({ scenario }) => scenario === wanted || scenario.startsWith(`${wanted}/`),
       );
       return scenarioResults.length === 0 ? [] : [{ release, outcome: proofOutcomeOf(issue.id, scenarioResults) }];
