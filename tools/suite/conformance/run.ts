@@ -98,15 +98,6 @@ export async function runConformance(
     : { features, had: null };
   await assertValidRequest({ ...request, features: paths }, targets, tags);
   const selected = await selectScenarios(paths, tags);
-  const assess = createResultAssessor(targets, request);
-  const patches = patchedIssues(targets.all, request);
-  const buildIssues = buildIssuesOf(targets, request);
-  const series = patchSeriesDigest(targets.new, request);
-  const { distributionOf } = targets.new;
-  const buildDigest = distributionDigest(targets.new);
-  const baseline = baselineResults(request, targets);
-  const targetHash = hashOfTargets(request, targets);
-  const inputs = inputPathsOfRun(request);
   const { parallel, computing } = parallelismOf(request, targets);
   const planned: RunSettings = {
     target: absoluteTargetList(target),
@@ -123,7 +114,17 @@ export async function runConformance(
     skipsEndings: request.skipsEndings,
     cutOffMs: surroundings.cutOffMs,
   };
+  // Start the runner first, so that it loads the steps while this process reads the catalogues.
   await using runner = new ScenarioRunnerProcess(planned, stop);
+  const assess = createResultAssessor(targets, request);
+  const patches = patchedIssues(targets.all, request);
+  const buildIssues = buildIssuesOf(targets, request);
+  const series = patchSeriesDigest(targets.new, request);
+  const { distributionOf } = targets.new;
+  const buildDigest = distributionDigest(targets.new);
+  const baseline = baselineResults(request, targets);
+  const targetHash = hashOfTargets(request, targets);
+  const inputs = inputPathsOfRun(request);
   const selection = describeScenarios(selected, await runner.traitsOf(selected), readProfile(profile));
   const hashes = new Map(selection.map((scenario) => [scenarioLocationKey(scenario), scenario.hash]));
   const faults = new Map(
