@@ -13,12 +13,11 @@ import { parseTargets } from '../../lab/targets/targets.ts';
 import { readPlan } from '../../lab/upgrade/plan-file.ts';
 import { readCheckedCluster } from '../user-cluster/checked-cluster.ts';
 import { type DefinedScenario, cucumberPathsOf } from '../report/scenarios/scenario-ids.ts';
-import type { ISupportCodeLibrary } from '@cucumber/cucumber/api';
 import { assertValidRequest, type ConformanceRequest, effectiveTagExpression } from './request.ts';
 import { type DescribedScenario, describeScenarios } from './selection/describe.ts';
 import { misplacedStepErrors, stepErrorText } from './selection/scenario-mistakes.ts';
 import { planScenarios, selectScenarios } from './selection/select-scenarios.ts';
-import { stepDefinitionsById, stepsWithTraits } from './runner/step-library.ts';
+import { type StepDefinitionInfo, stepDefinitionsById, stepsWithTraits } from './runner/step-library.ts';
 import { loadStepsWithoutRun } from './steps/step-list.ts';
 import { findUnmatchedSteps, featureLocationText, renderUnmatchedStep } from './steps/wrong-steps.ts';
 
@@ -50,14 +49,16 @@ export async function dryRun(request: ConformanceRequest): Promise<DryRun> {
     scenarios.map((scenario) => stepsWithTraits(scenario, library)),
     profile,
   );
-  for (const scenario of selection) mistakes.push(...(await mistakesInValues(scenario, release)));
+  const checks: ValueChecks = new Map();
+  for (const scenario of selection) mistakes.push(...(await mistakesInValues(scenario, release, checks)));
   mistakes.push(...misplacedStepErrors(selection));
   if (mistakes.length > 0) throw new SetupError(mistakes.join('\n'));
   const ofUser = selection.filter(({ uri }) => !uri.startsWith('features/'));
   const unsupported = targets.of('broker', 'new').isReference ? [] : ofUser.flatMap(unsupportedSteps);
+  const actions = [...stepDefinitionsById(library).values()].filter(({ keyword }) => keyword === 'When');
   return {
     scenarios: scenarios.map((scenario) => ({ name: scenario.name, place: featureLocationText(scenario) })),
-    notes: [...unsupported, ...ofUser.flatMap((scenario) => actionsAfterThen(scenario, library))],
+    notes: [...unsupported, ...ofUser.flatMap((scenario) => actionsAfterThen(scenario, actions))],
   };
 }
 
@@ -75,11 +76,19 @@ export function dryRunResult({ scenarios, notes }: DryRun): CommandResult {
   };
 }
 
-async function mistakesInValues(scenario: DescribedScenario, release: string | null): Promise<string[]> {
+/** The check of each set of values. Most scenarios name the same few files, which are read only once. */
+type ValueChecks = Map<string, Promise<void>>;
+
+async function mistakesInValues(
+  scenario: DescribedScenario,
+  release: string | null,
+  checks: ValueChecks,
+): Promise<string[]> {
   const mistakes: string[] = [];
   for (const step of scenario.traits) {
     try {
-      await checkValues(step, release);
+      const values = JSON.stringify([step.topology, step.clusterFiles, step.plan, step.role, step.settings]);
+      await checks.getOrInsertComputed(values, () => checkValues(step, release));
     } catch (thrown) {
       if (!(thrown instanceof SetupError || thrown instanceof ScenarioError)) throw thrown;
       mistakes.push(stepErrorText(scenario, step, thrown.message));
@@ -112,8 +121,7 @@ function unsupportedSteps(scenario: DescribedScenario): string[] {
   );
 }
 
-function actionsAfterThen(scenario: DefinedScenario, library: ISupportCodeLibrary): string[] {
-  const actions = [...stepDefinitionsById(library).values()].filter(({ keyword }) => keyword === 'When');
+function actionsAfterThen(scenario: DefinedScenario, actions: readonly StepDefinitionInfo[]): string[] {
   return scenario.steps
     .filter(({ type, text }) => type === PickleStepType.OUTCOME && actions.some(({ fits }) => fits(text)))
     .map(

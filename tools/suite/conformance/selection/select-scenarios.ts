@@ -3,6 +3,7 @@ import { parse } from '@cucumber/tag-expressions';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { loadConfiguration, loadSources } from '@cucumber/cucumber/api';
 import { SetupError } from '../../../base/errors.ts';
+import { scenarioLocationKey } from '../../../lab/settings/endings.ts';
 import { isMostlyWaitingScenario } from '../../../lab/settings/waiting.ts';
 import { type DefinedScenario, scenariosOfFile } from '../../report/scenarios/scenario-ids.ts';
 import { readDurations, scenariosOfShard, withExpectedDurations } from '../../report/scenarios/shards.ts';
@@ -28,9 +29,10 @@ export async function selectScenarios(features: readonly string[], tags: string 
   const { plan, errors } = await loadSources(runConfiguration.sources, environment);
   const [error] = errors;
   if (error) throw new SetupError(`${error.uri}:${error.location.line}: ${error.message}`);
-  const defined = new Map([...new Set(plan.map(({ uri }) => uri))].map((uri) => [uri, scenariosOfFile(uri)]));
+  const files = [...new Set(plan.map(({ uri }) => uri))];
+  const defined = new Map(files.flatMap(scenariosOfFile).map((scenario) => [scenarioLocationKey(scenario), scenario]));
   return plan
-    .map(({ uri, location }) => defined.get(uri)!.find(({ line }) => line === location.line)!)
+    .map(({ uri, location }) => defined.get(scenarioLocationKey({ uri, line: location.line }))!)
     .filter((scenario) => expression.evaluate([...scenario.tags]));
 }
 

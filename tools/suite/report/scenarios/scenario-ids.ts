@@ -1,7 +1,7 @@
 // A scenario's id is its tag `@id:<name>`. A row of an outline appends `/` and its cell in the column `id`. Unlike
 // lines and titles, ids do not change when a feature is edited, so known issues, planted defects, durations and results
 // refer to them.
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { AstBuilder, compile, GherkinClassicTokenMatcher, Parser } from '@cucumber/gherkin';
 import {
@@ -12,6 +12,8 @@ import {
   type Scenario,
   type TableRow,
 } from '@cucumber/messages';
+import { memoizeByIdentity } from '../../../base/memoized.ts';
+import { projectFiles } from '../../../base/paths/import-all.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { NamedScenario } from './scenario-names.ts';
 import { selectsScenario } from '../../../model/known-issues/signature.ts';
@@ -36,7 +38,7 @@ export function scenarioId(
 ): string | undefined {
   const scenario = scenarioAt(document, scenarioNode);
   const name = scenario?.tags.find((tag) => tag.name.startsWith(idTagPrefix))?.name.slice(idTagPrefix.length);
-  return name === undefined || rowNode === undefined ? name : `${name}/${rowId(scenario!, rowNode)}`;
+  return name === undefined || rowNode === undefined ? name : `${name}/${rowsByNode(scenario!).get(rowNode)!.id}`;
 }
 
 /** The tags of a scenario, including those of its row. */
@@ -44,9 +46,8 @@ export function scenarioTags(
   document: GherkinDocument | undefined,
   { astNodeIds: [scenarioNode, rowNode], tags }: Pick<Pickle, 'astNodeIds'> & { tags: readonly { name: string }[] },
 ): string[] {
-  const ofRow = (scenarioAt(document, scenarioNode)?.examples ?? []).flatMap((table) =>
-    table.tableBody.flatMap((row) => (row.id === rowNode ? rowTags(table, row) : [])),
-  );
+  const scenario = scenarioAt(document, scenarioNode);
+  const ofRow = scenario === undefined || rowNode === undefined ? [] : rowsByNode(scenario).get(rowNode)!.tags;
   return [...tags.map(({ name }) => name), ...ofRow];
 }
 
@@ -59,20 +60,25 @@ export function rowTags({ tableHeader }: Examples, { cells }: TableRow): string[
   return cells[column]?.value.split(/\s+/).filter((word) => word.startsWith('@')) ?? [];
 }
 
+const scenariosByNode = memoizeByIdentity((document: GherkinDocument) => {
+  const scenarios = (document.feature?.children ?? []).flatMap(({ rule, scenario }) =>
+    rule === undefined ? [scenario] : rule.children.map((child) => child.scenario),
+  );
+  return new Map(scenarios.map((scenario) => [scenario?.id, scenario]));
+});
+
 function scenarioAt(document: GherkinDocument | undefined, node: string | undefined): Scenario | undefined {
-  return (document?.feature?.children ?? [])
-    .flatMap(({ rule, scenario }) => (rule === undefined ? [scenario] : rule.children.map((child) => child.scenario)))
-    .find((scenario) => scenario?.id === node);
+  return document && scenariosByNode(document).get(node);
 }
 
-function rowId({ examples }: Scenario, rowNode: string): string {
-  const rows = examples.flatMap(({ tableHeader, tableBody }) => {
-    const column = tableHeader?.cells.findIndex(({ value }) => value === 'id') ?? -1;
-    return tableBody.map(({ id, cells }) => ({ id, name: cells[column]?.value }));
+/** The id and the tags of each row of an outline. */
+const rowsByNode = memoizeByIdentity(({ examples }: Scenario) => {
+  const rows = examples.flatMap((table) => {
+    const column = table.tableHeader?.cells.findIndex(({ value }) => value === 'id') ?? -1;
+    return table.tableBody.map((row) => ({ node: row.id, name: row.cells[column]?.value, tags: rowTags(table, row) }));
   });
-  const index = rows.findIndex(({ id }) => id === rowNode);
-  return rows[index]!.name ?? String(index + 1);
-}
+  return new Map(rows.map(({ node, name, tags }, index) => [node, { id: name ?? String(index + 1), tags }]));
+});
 
 /**
  * Parses a feature file, and throws if it is not valid Gherkin.
@@ -81,7 +87,7 @@ function rowId({ examples }: Scenario, rowNode: string): string {
 export function scenariosOfFile(uri: string): DefinedScenario[] {
   const newId = IdGenerator.incrementing();
   const parser = new Parser(new AstBuilder(newId), new GherkinClassicTokenMatcher());
-  const document = parser.parse(readFileSync(path.resolve(projectRoot, uri), 'utf8'));
+  const document = parser.parse(featureText(uri));
   const lines = new Map(stepLines(document));
   return compile(document, uri, newId).map((pickle) => ({
     id: scenarioId(document, pickle),
@@ -104,15 +110,29 @@ export function stepLines(node: object): (readonly [id: string, line: number])[]
   });
 }
 
-let builtIn: readonly DefinedScenario[] | undefined;
+let builtInTexts: ReadonlyMap<string, string> | undefined;
+const parsedBuiltIn = new Map<string, readonly DefinedScenario[]>();
+
+/** The scenarios of the built-in features that contain this text. The other files are not parsed. */
+function scenariosOfFeaturesWith(text: string): DefinedScenario[] {
+  builtInTexts ??= new Map(projectFiles('features/**/*.feature').map((uri) => [uri, featureText(uri)]));
+  return [...builtInTexts]
+    .filter(([, feature]) => feature.includes(text))
+    .flatMap(([uri]) => parsedBuiltIn.getOrInsertComputed(uri, scenariosOfFile));
+}
+
+function featureText(uri: string): string {
+  return readFileSync(path.resolve(projectRoot, uri), 'utf8');
+}
 
 export function builtInScenarios(): readonly DefinedScenario[] {
-  return (builtIn ??= globSync('features/**/*.feature', { cwd: projectRoot }).sort().flatMap(scenariosOfFile));
+  return scenariosOfFeaturesWith('');
 }
 
 /** The built-in scenario with this id, or the rows of the outline. Empty for an unknown id. */
 export function scenariosWithId(reference: string): DefinedScenario[] {
-  return builtInScenarios().filter(({ id }) => selectsScenario(reference, id));
+  const [name] = reference.split('/');
+  return scenariosOfFeaturesWith(`${idTagPrefix}${name}`).filter(({ id }) => selectsScenario(reference, id));
 }
 
 /** Paths for Cucumber that select these scenarios: `file:line:line`. */
