@@ -13,8 +13,7 @@ export const cucumberWorkerFiles: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The language has what this polyfill computes, slowly, by parsing the regular expression of each step. */
-const nativeMatchIndices = `module.exports = (regexp, text) =>
-  regexp.test(text) ? new RegExp(regexp, regexp.flags + 'd').exec(text) : null;`;
+const nativeMatchIndices = "module.exports = (regexp, text) => new RegExp(regexp, regexp.flags + 'd').exec(text);";
 
 export const cucumberPlugin: esbuild.Plugin = {
   name: 'cucumber',

@@ -4,6 +4,7 @@ import { mergeTraits, prerequisites, type StepTraits } from '../../../lab/settin
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import { lineSuffixPattern } from '../selection/select-scenarios.ts';
 import type { PlacedStep } from '../selection/step-fit.ts';
+import { requiredWordsOf } from './required-words.ts';
 import { DataTable } from '@cucumber/cucumber';
 import { type ISupportCodeLibrary, loadConfiguration, loadSupport } from '@cucumber/cucumber/api';
 import { projectRoot } from '../../../base/paths/project-root.ts';
@@ -68,7 +69,14 @@ export function loadSteps(steps = ownSteps): Promise<ISupportCodeLibrary> {
 }
 
 async function load(steps: string): Promise<ISupportCodeLibrary> {
-  return loadSupport(await runConfigurationOf({ paths: ['features'] }, 0, steps), cucumberEnvironment);
+  const library = await loadSupport(await runConfigurationOf({ paths: ['features'] }, 0, steps), cucumberEnvironment);
+  // Cucumber asks every definition about every step. Its own answer would also locate the parameters.
+  for (const definition of (library as ISupportCodeLibrary & Definitions).stepDefinitions) {
+    const words = requiredWordsOf(definition.pattern);
+    definition.matchesStepName = (sentence) =>
+      words.every((word) => sentence.includes(word)) && definition.expression.regexp.test(sentence);
+  }
+  return library;
 }
 
 /** The possible values of each step parameter, by its name, such as `who` or `fault`. */
@@ -98,6 +106,7 @@ interface Definitions {
     readonly pattern: string | RegExp;
     readonly uri: string;
     readonly line: number;
+    matchesStepName: (sentence: string) => boolean;
     /** `regexp.test` is much faster than `match`, which also locates the parameters. */
     readonly expression: {
       readonly regexp: RegExp;
@@ -120,9 +129,8 @@ export function stepDefinitionsById(library: ISupportCodeLibrary): Map<string, S
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   return new Map(
     stepDefinitions.map((definition) => {
-      const { id, keyword, pattern, uri, line, options } = definition;
+      const { id, keyword, pattern, uri, line, options, matchesStepName: fits } = definition;
       const { declared = {} } = options.wrapperOptions ?? {};
-      const fits = (sentence: string) => definition.expression.regexp.test(sentence);
       return [id, { keyword, text: String(pattern), uri, line, order: orderText(declared), declared, fits }];
     }),
   );
@@ -143,7 +151,7 @@ export function stepsWithTraits(
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   const featureFolder = path.dirname(path.resolve(projectRoot, uri));
   const ofSentence = (text: string, table: readonly DataTable[]): Omit<PlacedStep, 'line'> => {
-    const definition = stepDefinitions.find(({ expression }) => expression.regexp.test(text));
+    const definition = stepDefinitions.find(({ matchesStepName }) => matchesStepName(text));
     if (definition === undefined) return { text, whos: [], isUndefined: true };
     const { declared = {}, traits } = definition.options.wrapperOptions ?? {};
     // Skip extracting the parameters if no trait depends on them, as for most steps, because matching is slow.
