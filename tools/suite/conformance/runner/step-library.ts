@@ -1,12 +1,16 @@
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { mergeTraits, prerequisites, type StepTraits } from '../../../lab/settings/step-traits.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
+import { lineSuffixPattern } from '../selection/select-scenarios.ts';
 import type { PlacedStep } from '../selection/step-fit.ts';
+import { requiredWordsOf } from './required-words.ts';
 import { DataTable } from '@cucumber/cucumber';
 import { type ISupportCodeLibrary, loadConfiguration, loadSupport } from '@cucumber/cucumber/api';
-import { moduleExtension, projectRoot } from '../../../base/paths/project-root.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { fileOf } from '../../../base/paths/entry-points.ts';
 
-/** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`. */
+/** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`, one for each file. */
 export interface ScenarioSelection {
   readonly paths: readonly string[];
   /** The `scenarioLocationKey` of the scenarios that start before all others, in order. */
@@ -15,13 +19,26 @@ export interface ScenarioSelection {
 
 export const cucumberEnvironment = { cwd: projectRoot };
 
-const ownSteps = `steps/**/*${moduleExtension}`;
+/** Relative, because Cucumber takes it for a glob pattern, and the project's path may have special characters. */
+const ownSteps = path.relative(projectRoot, fileOf('tools/suite/conformance/runner/all-steps.ts'));
+const orderPlugin = pathToFileURL(fileOf('tools/suite/conformance/runner/order-plugin.ts')).href;
 
 export async function runConfigurationOf({ paths, first = [] }: ScenarioSelection, parallel = 0, steps = ownSteps) {
-  const plugin = first.length === 0 ? [] : [new URL(`order-plugin${moduleExtension}`, import.meta.url).href];
-  const provided = { paths: [...paths], parallel, import: [steps], plugin, pluginOptions: { first: [...first] } };
+  const files = paths.map(splitLines);
+  const provided = {
+    paths: files.map(({ uri }) => uri),
+    parallel,
+    import: [steps],
+    plugin: [orderPlugin],
+    pluginOptions: { files, first: [...first] },
+  };
   const { runConfiguration } = await loadConfiguration({ file: false, provided }, cucumberEnvironment);
   return runConfiguration;
+}
+
+function splitLines(place: string): { uri: string; lines: number[] } {
+  const uri = place.replace(lineSuffixPattern, '');
+  return { uri, lines: place.slice(uri.length).split(':').slice(1).map(Number) };
 }
 
 /** A step definition: its text with `{…}` parameters, and its source location. */
@@ -52,7 +69,14 @@ export function loadSteps(steps = ownSteps): Promise<ISupportCodeLibrary> {
 }
 
 async function load(steps: string): Promise<ISupportCodeLibrary> {
-  return loadSupport(await runConfigurationOf({ paths: ['features'] }, 0, steps), cucumberEnvironment);
+  const library = await loadSupport(await runConfigurationOf({ paths: ['features'] }, 0, steps), cucumberEnvironment);
+  // Cucumber asks every definition about every step. Its own answer would also locate the parameters.
+  for (const definition of (library as ISupportCodeLibrary & Definitions).stepDefinitions) {
+    const words = requiredWordsOf(definition.pattern);
+    definition.matchesStepName = (sentence) =>
+      words.every((word) => sentence.includes(word)) && definition.expression.regexp.test(sentence);
+  }
+  return library;
 }
 
 /** The possible values of each step parameter, by its name, such as `who` or `fault`. */
@@ -63,7 +87,7 @@ export type ParameterValues = ReadonlyMap<string, readonly string[]>;
  * environment.
  */
 export async function loadParameterValues(): Promise<ParameterValues> {
-  const file = path.join(projectRoot, `steps/support/params${moduleExtension}`);
+  const file = fileOf('steps/support/params.ts');
   return ((await import(file)) as { parameterExamples: ParameterValues }).parameterExamples;
 }
 
@@ -82,6 +106,7 @@ interface Definitions {
     readonly pattern: string | RegExp;
     readonly uri: string;
     readonly line: number;
+    matchesStepName: (sentence: string) => boolean;
     /** `regexp.test` is much faster than `match`, which also locates the parameters. */
     readonly expression: {
       readonly regexp: RegExp;
@@ -104,9 +129,8 @@ export function stepDefinitionsById(library: ISupportCodeLibrary): Map<string, S
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   return new Map(
     stepDefinitions.map((definition) => {
-      const { id, keyword, pattern, uri, line, options } = definition;
+      const { id, keyword, pattern, uri, line, options, matchesStepName: fits } = definition;
       const { declared = {} } = options.wrapperOptions ?? {};
-      const fits = (sentence: string) => definition.expression.regexp.test(sentence);
       return [id, { keyword, text: String(pattern), uri, line, order: orderText(declared), declared, fits }];
     }),
   );
@@ -127,7 +151,7 @@ export function stepsWithTraits(
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   const featureFolder = path.dirname(path.resolve(projectRoot, uri));
   const ofSentence = (text: string, table: readonly DataTable[]): Omit<PlacedStep, 'line'> => {
-    const definition = stepDefinitions.find(({ expression }) => expression.regexp.test(text));
+    const definition = stepDefinitions.find(({ matchesStepName }) => matchesStepName(text));
     if (definition === undefined) return { text, whos: [], isUndefined: true };
     const { declared = {}, traits } = definition.options.wrapperOptions ?? {};
     // Skip extracting the parameters if no trait depends on them, as for most steps, because matching is slow.
