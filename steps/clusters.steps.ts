@@ -31,6 +31,10 @@ const withSlaveOf = (party: MixedClusterImplementation) => [
   'nameservers/new-with-controller',
   `brokers/${party}-follows`,
 ];
+const withFixedSlaveOf = (party: MixedClusterImplementation) => [
+  'nameservers/new-without-controller',
+  `brokers/fixed-${party}-follows`,
+];
 const mixedControllers = ['nameservers/two-controllers-and-a-guest', 'brokers/controller-mode'];
 const dledgerStoreOf = (party: MixedClusterImplementation) => [
   'nameservers/old',
@@ -197,6 +201,14 @@ Given(
     traffic: boolean,
   ) {
     await startWithFirstAsMaster(this, withSlaveOf(slave), traffic);
+  },
+);
+
+Given(
+  'fixed roles for a slave of the {party} and a master of the {party}, with traffic',
+  traits((slave: MixedClusterImplementation) => ({ topology: withFixedSlaveOf(slave), hasTraffic: true })),
+  async function (this: SwitchlabWorld, slave: MixedClusterImplementation, _master: MixedClusterImplementation) {
+    await startGroup(this, withFixedSlaveOf(slave));
   },
 );
 

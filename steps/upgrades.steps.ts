@@ -1,5 +1,7 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { upgradeServers } from '../tools/lab/actions/upgrades.ts';
+import { withLabDefect } from '../tools/lab/targets/lab-defects.ts';
+import { parseTargets } from '../tools/lab/targets/targets.ts';
 import type { SiteShape } from '../tools/lab/upgrade/scenarios/cluster-site.ts';
 import {
   type UpgradeActionPhrase,
@@ -11,6 +13,7 @@ import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/u
 import { assertOldLogIsIgnored } from '../tools/lab/upgrade/stores/unread-log.ts';
 import { awaitUnusedMetadata, rememberUnusedMetadata } from '../tools/lab/upgrade/stores/unused-metadata.ts';
 import { after, beforeCluster } from './support/after.ts';
+import { runSettings } from './support/settings.ts';
 import { allOf, declares, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -26,7 +29,8 @@ Given(
   'a cluster of {site}{release}, with traffic, before the upgrade plan {string}{harm}',
   traits((_shape: SiteShape, _from: string | null, plan: string) => ({ plan })),
   async function (this: SwitchlabWorld, shape: SiteShape, from: string | null, plan: string, harm: boolean) {
-    await this.startUpgrade(plan, shape, harm, from);
+    const origin = from === null ? undefined : withLabDefect(parseTargets(from).new, runSettings.labDefect);
+    await this.startUpgrade(plan, shape, harm, origin);
   },
 );
 

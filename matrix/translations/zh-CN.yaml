@@ -3313,6 +3313,8 @@
   "{0} 和 {1} 都作为 {2} 的 Master 运行，它们的日志会分叉。"
 "Set enableControllerMode before they start, or keep brokerRole and brokerId.":
   "请在启动之前设置 enableControllerMode，或保留 brokerRole 和 brokerId。"
+"{0} To see the harm: {1}":
+  "{0}要查看其危害，请运行：{1}"
 "{0} finds no controller leader, so it gets no role.":
   "{0} 找不到 Controller Leader，因此得不到角色。"
 "Set controllerAddr to '{controllers}' before this step.":

@@ -67,7 +67,7 @@ const system: TestPart = {
 
 const compatibility = scenarioPart({
   name: 'compatibility',
-  title: "two cells of the compatibility table on Switchlab's own server",
+  title: 'two cells of the compatibility table on the reference server',
   items: ['features/compatibility'],
   // Run only two cells and skip the final restarts. The `scenarios` part runs all cells, with the restarts.
   options: ['--tags', '@CTL-CMP-01 or @CTL-CMP-06', '--no-endings'],
@@ -93,7 +93,7 @@ const packaged: TestPart = {
 
 const long: TestPart = {
   name: 'long',
-  title: "long tests on Switchlab's own server",
+  title: 'long tests on the reference server',
   items: testFiles('long').filter((file) => !isOfPackage(file) && !isSearch(file)),
   jobs: oneJobPerFile,
 };
@@ -140,7 +140,7 @@ const drill = commandPart('drill', 'a broker is killed under load', {
 
 const targetFile = scenarioPart({
   name: 'target-file',
-  title: "Switchlab's own server as a target file",
+  title: 'the reference server as a target file',
   items: ['features/compatibility'],
   options: ['--tags', '@CTL-CMP-05 or @CTL-CMP-07', '--target', 'configs/targets/wrapped-reference.yaml'],
   weight: jobWeights.cluster,
@@ -148,7 +148,7 @@ const targetFile = scenarioPart({
 
 const scenarios = scenarioPart({
   name: 'scenarios',
-  title: "all scenarios on Switchlab's own server",
+  title: 'all scenarios on the reference server',
   items: ['features'],
   weight: jobWeights.machine,
   minutes: 45,

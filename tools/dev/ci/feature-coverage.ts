@@ -1,4 +1,4 @@
-// Runs scenarios on Switchlab's own server, and writes c8's HTML report of the server code that they executed. The
+// Runs scenarios on the reference server, and writes c8's HTML report of the server code that they executed. The
 // arguments are those of `conformance`: `npm run coverage -- --tags @guide`. Without any, it runs the scenarios of
 // `npm start`.
 import path from 'node:path';

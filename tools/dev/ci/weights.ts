@@ -1,7 +1,7 @@
 import { matchesGlob } from 'node:path';
 
 /**
- * The shares of the machine that a job can need. A cluster of Switchlab's own server is idle about half of the time, so
+ * The shares of the machine that a job can need. A cluster of the reference server is idle about half of the time, so
  * one core can run two clusters.
  */
 export const jobWeights = { cluster: 1, core: 2, machine: Number.POSITIVE_INFINITY } as const;

@@ -137,7 +137,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'tools/dev/publish': [
     ...wholeLab,
     ...model('deployment procedures comparison'),
-    ...suite('report published conformance campaign planted'),
+    ...suite('report published matrix conformance campaign planted'),
     ...operate('doctor'),
     'tools/cli',
   ],

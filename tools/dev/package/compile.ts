@@ -21,6 +21,7 @@ const data = [
   'features/**/*.feature',
   'configs/**',
   'matrix/**/*.{yaml,ndjson,btm,edit,awk,txt,sh}',
+  'matrix/rollouts/*.feature',
   'docs/report.schema.json',
   'docs/schemas/*.json',
   'tools/lab/stock-clients/{java,features,go,proxy/java,probes/java,probes/grpc}/**',

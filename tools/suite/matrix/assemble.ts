@@ -8,8 +8,9 @@ import { verdictReasonText } from '../report/verdict.ts';
 import { maskSecretsInCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
 import type { CellResult } from './cache.ts';
-import type { MatrixCell, MatrixLineUp, CellSource } from './result.ts';
-import type { PlannedCell, PlannedLineUp } from './work.ts';
+import type { MatrixCell, MatrixEntry, MatrixLineUp, MatrixWalk, CellSource } from './result.ts';
+import { statesOfWalk } from './rollout/states.ts';
+import type { PlannedCell, PlannedEntry, PlannedLineUp, PlannedWalk } from './work.ts';
 
 /** A cell's result so far, and where it came from. */
 export interface CellState {
@@ -35,7 +36,7 @@ export function lineUpRunReport(planned: PlannedLineUp, progress: CellStates, ru
 }
 
 export function reportOfScenarios(
-  { target, guest, roles, client, profile, targets }: Omit<PlannedLineUp, 'work'>,
+  { target, guest, roles, client, profile, targets }: Omit<PlannedLineUp, 'work' | 'cells' | 'walks'>,
   scenarios: readonly ScenarioResult[],
   { run, seed, feature, knownFailing }: ReportedRun,
 ): RunReport {
@@ -60,7 +61,7 @@ export function reportOfScenarios(
 
 /**
  * Builds the entry of one line-up in the matrix result.
- * @param reference the report of Switchlab's own server with the same client, for comparison
+ * @param reference the report of the reference server with the same client, for comparison
  */
 export function buildMatrixLineUp(
   planned: PlannedLineUp,
@@ -69,28 +70,36 @@ export function buildMatrixLineUp(
   reference: RunReport | undefined,
   folder: string,
 ): MatrixLineUp {
-  const { name, target, guest, roles, client, profile, targets, work } = planned;
-  const cellOf = ({ key, cell }: PlannedCell): MatrixCell => {
-    const { source, tested, reason }: CellState = progress.get(key) ?? { source: 'interrupted', tested: null };
-    const scenario = tested?.result ?? null;
-    const { documented, observed, verdict } = observeCell(cell, report);
+  const { name, target, guest, roles, client, profile, targets, cells, walks } = planned;
+  const resultOf = ({ key }: PlannedEntry) => progress.get(key)?.tested?.result ?? null;
+  const entryOf = (entry: PlannedEntry): MatrixEntry => {
+    const { source = 'interrupted', reason } = progress.get(entry.key) ?? {};
+    const scenario = resultOf(entry);
     return {
-      requirement: cell.requirement,
-      ...(cell.scenario && { scenario: cell.scenario }),
-      broker: cell.broker,
-      nameservers: cell.nameservers,
-      documented,
-      observed,
-      verdict,
+      requirement: entry.cell.requirement,
+      ...(entry.cell.scenario && { scenario: entry.cell.scenario }),
+      verdict: scenario?.verdict ?? null,
       ...(scenario && judgementOf(scenario, report)),
-      reference: reference ? observeCell(cell, reference).observed : null,
       source,
       seconds: scenario === null ? null : Math.round(scenario.durationMs / 100) / 10,
-      recoveryMs: scenario?.recovery?.sendMs ?? null,
       reason: whyNot(scenario) ?? reason ?? null,
       evidence: scenario === null ? null : `${folder}/report.html#${scenarioAnchor(scenario)}`,
     };
   };
+  const cellOf = (entry: PlannedCell): MatrixCell => ({
+    ...entryOf(entry),
+    broker: entry.cell.broker,
+    nameservers: entry.cell.nameservers,
+    ...observeCell(entry.cell, report),
+    reference: reference ? observeCell(entry.cell, reference).observed : null,
+    recoveryMs: resultOf(entry)?.recovery?.sendMs ?? null,
+  });
+  const walkOf = (entry: PlannedWalk): MatrixWalk => ({
+    ...entryOf(entry),
+    walk: entry.walk.name,
+    title: entry.walk.title,
+    states: statesOfWalk(entry.walk, resultOf(entry)),
+  });
   // Omit the version of the default old release for a rolling upgrade, which starts no 4.x server.
   const versions = Object.entries(targets.versions).filter(
     ([name]) => guest === undefined || name !== targets.old.name,
@@ -105,11 +114,12 @@ export function buildMatrixLineUp(
     profile,
     versions: { ...Object.fromEntries(versions), ...stockClientVersions(client) },
     folder,
-    cells: work.map(cellOf),
+    cells: cells.map(cellOf),
+    ...(walks.length > 0 && { walks: walks.map(walkOf) }),
   };
 }
 
-function judgementOf(scenario: ScenarioResult, report: RunReport): Partial<MatrixCell> {
+function judgementOf(scenario: ScenarioResult, report: RunReport): Partial<MatrixEntry> {
   const { verdict, knownIssues = [], steps, observations } = scenario;
   const hasFailedSetUp = verdict === 'fail' && failedSteps(steps)[0]?.kind === 'Context';
   return {

@@ -5,6 +5,7 @@ import { execaSync } from 'execa';
 import { parse } from 'yaml';
 import { isInstalledPackage, projectRoot } from '../../base/paths/project-root.ts';
 import { compatibilityFeatureFiles } from '../report/compatibility.ts';
+import { walksFeature } from '../../lab/upgrade/rollout/walks.ts';
 import { parseUserProgram } from '../../lab/stock-clients/program/user-program.ts';
 
 /**
@@ -31,8 +32,11 @@ const suiteFiles = [
 let reference: string | null = null;
 let java: string | null = null;
 
+/** The matrix's scenarios, and the plans that its walks follow. */
+const matrixFiles = () => [...compatibilityFeatureFiles(), walksFeature, 'matrix/plans/**'];
+
 export function hashOfSuite(): string {
-  return hashOf([process.version, ...sourceContents([...compatibilityFeatureFiles(), ...suiteFiles])]);
+  return hashOf([process.version, ...sourceContents([...matrixFiles(), ...suiteFiles])]);
 }
 
 /**
@@ -53,13 +57,11 @@ export function hashOfFeature(feature: string): string {
  * Hashes all of the project's sources that take part in a run. It is not cached, so that it detects edits during a run.
  */
 export function hashOfSources(): string {
-  return hashOf(
-    sourceContents([...compatibilityFeatureFiles(), ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']),
-  );
+  return hashOf(sourceContents([...matrixFiles(), ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']));
 }
 
 /**
- * Hashes a target. For Switchlab's own server, the hash covers its sources. For a release, it covers the version and
+ * Hashes a target. For the reference server, the hash covers its sources. For a release, it covers the version and
  * the JDK; for a distribution, its programs, settings and libraries, and the JDK. For a target file, it covers the file's path, text
  * and templates, but not the programs that the file starts.
  * @param text one target in command-line syntax

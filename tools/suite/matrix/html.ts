@@ -3,7 +3,7 @@ import { reportStyle } from '../report/html/style.ts';
 import { badge, factsList } from '../report/html/text.ts';
 import { durationText } from '../../base/text/units.ts';
 import { type Html, html, joinedHtml, noHtml, trustedHtml } from '../../base/text/html.ts';
-import { allCells, type Matrix, type MatrixCell, type MatrixLineUp } from './result.ts';
+import { allEntries, type Matrix, type MatrixCell, type MatrixLineUp } from './result.ts';
 import { cellsNotPassed, matrixGridSections, observedText, columnHeadingLines } from './grid.ts';
 import { splitNamedAndComparisons } from './line-up.ts';
 import {
@@ -14,6 +14,7 @@ import {
   lineUpTitle,
   untestedText,
 } from './summary.ts';
+import { renderRollouts, rolloutLegend, rolloutStyle } from './rollout/html.ts';
 import { untestedAreasOfMatrix } from './text.ts';
 import { matrixVerdict } from './verdict.ts';
 
@@ -25,15 +26,16 @@ const gridStyle = `.top{margin:1rem 0}.top .verdict{margin-bottom:0}.mx{table-la
 export function renderMatrixHtml(matrix: Matrix): string {
   const { named, comparisons } = splitNamedAndComparisons(matrix.lineUps);
   // An excused known issue must not look green.
-  const hasIssue = allCells({ lineUps: named }).some(({ cell }) => cell.verdict === 'deviates');
+  const hasIssue = allEntries({ lineUps: named }).some(({ verdict }) => verdict === 'deviates');
   const colors = { passed: hasIssue ? 'deviates' : 'pass', failed: 'fail', undecided: 'inconclusive' };
   const color = colors[matrixVerdict(matrix).outcome];
   const title = `${matrixSummary(matrix)} Compatibility matrix, Switchlab`;
   return html`<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${title}</title><style>${trustedHtml(reportStyle + gridStyle)}</style></head><body>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${title}</title><style>${trustedHtml(reportStyle + gridStyle + rolloutStyle)}</style></head><body>
 <main><header class="top ${color}"><h1>Compatibility matrix</h1><p class="verdict">${matrixSummary(matrix)}</p><p class="rest">Not tested: ${untestedAreasOfMatrix(matrix).join('; ')}.</p></header>
 ${renderGrid(named, 'The named releases')}<p class="legend">Columns are old → new. “Passed” means that the behaviour matches the documentation.</p>
-${renderDiffering(named)}${renderComparisons({ ...matrix, lineUps: comparisons })}${renderLeftOut(matrix)}
+${renderDiffering(named)}<h2>States of a rollout</h2>${rolloutLegend}${renderRollouts(named)}
+${renderComparisons({ ...matrix, lineUps: comparisons })}${renderLeftOut(matrix)}
 <h2>This run</h2>${renderFacts(matrix)}</main></body></html>
 `.toString();
 }
@@ -67,11 +69,11 @@ function renderDiffering(lineUps: readonly MatrixLineUp[]): Html {
 function renderComparisons(comparisons: Matrix): Html {
   const { lineUps } = comparisons;
   if (lineUps.length === 0) return noHtml;
-  return html`<details class="fold"><summary>${comparisonSummary(comparisons)}</summary>${renderGrid(lineUps, 'Switchlab’s own server')}${renderDiffering(lineUps)}</details>`;
+  return html`<details class="fold"><summary>${comparisonSummary(comparisons)}</summary>${renderGrid(lineUps, 'the reference server')}${renderDiffering(lineUps)}${renderRollouts(lineUps)}</details>`;
 }
 
 function renderLeftOut(matrix: Matrix): Html {
-  if (allCells(matrix).every(({ cell }) => cell.source !== 'left out')) return noHtml;
+  if (allEntries(matrix).every(({ source }) => source !== 'left out')) return noHtml;
   return html`<details class="fold"><summary>Skipped for lack of time</summary><p>${untestedText(matrix)}</p></details>`;
 }
 
@@ -100,7 +102,7 @@ function renderCell(cell: MatrixCell): Html {
   const isAsDocumented = observed === documented;
   const facts = [
     ...(isAsDocumented ? [] : [['documented', cellOutcomeText(documented)]]),
-    ...(reference === null || reference === observed ? [] : [['Switchlab’s own server', cellOutcomeText(reference)]]),
+    ...(reference === null || reference === observed ? [] : [['the reference server', cellOutcomeText(reference)]]),
     ...(recoveryMs === null ? [] : [['client interrupted for', durationText(recoveryMs)]]),
   ];
   const rest = facts.map(([name, value]) => html`<dt>${name!}</dt><dd>${value!}</dd>`);

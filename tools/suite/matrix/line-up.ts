@@ -21,10 +21,10 @@ export interface LineUp {
 export interface LineUpOptions {
   readonly olds: readonly string[];
   readonly news: readonly string[];
-  /** Whether to compare the guide's table with that of Switchlab's own server. Default: true. */
+  /** Whether to compare the guide's table with that of the reference server. Default: true. */
   readonly reference?: boolean;
   /**
-   * Whether the comparison with Switchlab's own server also includes clusters in which only the brokers, or all servers
+   * Whether the comparison with the reference server also includes clusters in which only the brokers, or all servers
    * but the brokers, are Switchlab's.
    */
   readonly mixed: boolean;
@@ -34,7 +34,7 @@ export interface LineUpOptions {
 type Identified = Pick<LineUp, 'target' | 'guest' | 'client'> & { readonly roles: object };
 
 /**
- * The line-up of Switchlab's own server, with which the other line-ups are compared. A line-up with a stock client is
+ * The line-up of the reference server, with which the other line-ups are compared. A line-up with a stock client is
  * compared with this one plus the same client.
  */
 export const referenceLineUp: LineUp = { name: 'reference', target: 'reference', roles: {}, client: null };
@@ -68,7 +68,7 @@ export function compatibilityTableFor({ guest }: Pick<LineUp, 'guest'>): Compati
   return readCompatibilityTable(guest === undefined ? 'compatibility' : 'rolling');
 }
 
-/** The line-up that runs the same table and client on Switchlab's own server, if there is one. */
+/** The line-up that runs the same table and client on the reference server, if there is one. */
 export function findReferenceLineUp<L extends Identified>(lineUps: readonly L[], lineUp: Identified): L | undefined {
   return lineUps.find(
     (candidate) =>
@@ -78,7 +78,7 @@ export function findReferenceLineUp<L extends Identified>(lineUps: readonly L[],
   );
 }
 
-/** Separates the pairs that the user named from the comparisons with Switchlab's own server. */
+/** Separates the pairs that the user named from the comparisons with the reference server. */
 export function splitNamedAndComparisons<L extends Identified>(
   lineUps: readonly L[],
 ): Record<'named' | 'comparisons', L[]> {

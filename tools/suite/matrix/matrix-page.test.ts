@@ -50,7 +50,7 @@ test('the text report begins with the grid of the named releases, and has one li
   );
   assert.match(
     text,
-    /\nWith Switchlab’s own server: All 12 combinations behave as documented\. For 2, .* do not come online\.\n/,
+    /\nWith the reference server: All 12 combinations behave as documented\. For 2, .* do not come online\.\n/,
   );
   assert.match(text, /^Not tested: .*apache:5\.3\.3 as controller.*\nNext: Open the report/m);
   assert.match(

@@ -13,7 +13,7 @@ import { type LineUp, buildLineUps, findReferenceLineUp, referenceLineUp } from 
 import { matrixGridSections } from './grid.ts';
 import { runMatrix } from './run-matrix.ts';
 import { planCellsToRun, cellsFittingTimeLeft, uncoveredFacets } from './starting-point.ts';
-import { planLineUpCells, type PlannedCell } from './work.ts';
+import { planLineUpCells, type PlannedEntry } from './work.ts';
 
 const keys = (lineUp: LineUp) => new Map(plan(lineUp).work.map(({ key, cell }) => [cell.requirement, key]));
 
@@ -68,6 +68,17 @@ test('two cells have the same key only if the same targets run in them', () => {
   assert.equal(new Set([...first.values(), ...second.values()]).size, 23);
 });
 
+test('each pair gets the walks that its releases allow, but not again for each client or mixture', () => {
+  const options = { profile: null, seed: 1, suiteHash: 'j', secondsOf: () => 1 };
+  const all = lineUps(['apache:4.9.7', 'apache:5.3.3'], ['apache:5.5.1'], ['go']);
+  const walks = all.map((lineUp) => planLineUpCells(lineUp, options).walks);
+  assert.deepEqual(
+    walks.map(({ length }) => length),
+    [7, 7, 8, 0, 0, 0, 0, 0],
+  );
+  assert.equal(new Set(walks.flat().map(({ key }) => key)).size, 22);
+});
+
 test('a key changes with the seed, the profile, and the suite', () => {
   const key = (...args: Parameters<typeof plan>) => plan(...args).work[0]!.key;
   const usual = key(referenceLineUp);
@@ -80,7 +91,7 @@ test('a key changes with the seed, the profile, and the suite', () => {
     suiteHash: 'j',
     secondsOf: () => 1,
   });
-  assert.notEqual(tuned.work[0]!.key, usual);
+  assert.notEqual(tuned.cells[0]!.key, usual);
   assert.equal(hashOfSuite(), hashOfSuite());
 });
 
@@ -174,7 +185,7 @@ test('shards together run every cell once, regardless of what each has cached', 
   assert.deepEqual(keysOf(2, found), parts[1]);
   assert.deepEqual(keysOf(1, found), new Set([...parts[0]!].filter((key) => key !== known)));
   // Keys depend on the machine's JDK, but the split into shards must not.
-  const rekeyed = (cell: PlannedCell) => ({ ...cell, key: `${Number.parseInt(cell.key, 16) % 7}-${cell.key}` });
+  const rekeyed = (cell: PlannedEntry) => ({ ...cell, key: `${Number.parseInt(cell.key, 16) % 7}-${cell.key}` });
   const elsewhere = all.map((lineUp) => Object.assign({}, lineUp, { work: lineUp.work.map(rekeyed) }));
   const there = planCellsToRun(elsewhere, nothing, { shard: { index: 1, of: 3 }, budget: null }).todo;
   assert.deepEqual(new Set([...there].map((key) => key.slice(2))), parts[0]);
@@ -296,7 +307,7 @@ test('the grid of a line-up is printed before the next line-up starts', async ()
 test('a cell in which a target file takes part is run every time, and the others once', async () => {
   await using folder = await temporaryFolder();
   const planned = [plan(pair('reference:old', path.join(projectRoot, 'configs/targets/wrapped-reference.yaml')))];
-  const passed = ({ cell }: PlannedCell) => ({
+  const passed = ({ cell }: PlannedEntry) => ({
     ...scenarioResult(cell.requirement, 'pass', []),
     evidence: null,
     steps: [{ ...failedStepWith([]), status: 'PASSED' as const }],

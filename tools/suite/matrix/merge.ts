@@ -7,7 +7,7 @@ import { byFileAndLine } from '../report/scenarios/scenario-names.ts';
 import type { RunReport } from '../report/types.ts';
 import { readReport } from '../report/outputs/write.ts';
 import { findReferenceLineUp } from './line-up.ts';
-import type { Matrix, MatrixLineUp } from './result.ts';
+import type { Matrix, MatrixEntry, MatrixLineUp } from './result.ts';
 import { withOutcome } from './verdict.ts';
 import { writeLineUpReport, writeMatrix } from './write.ts';
 
@@ -30,16 +30,20 @@ export function mergeMatrices(found: readonly MatrixWithFolder[], run: string): 
       `${first.run} and ${other.run} belong to different matrices: their seed, targets, profile or project sources differ.`,
     );
   const lineUps = first.lineUps.map((lineUp, i): MatrixLineUp => {
-    const cells = lineUp.cells.map((cell, c) => {
-      const ofShards = matrices.map((matrix) => matrix.lineUps[i]!.cells[c]!);
-      const [only, twice] = ofShards.filter(({ source }) => source !== 'other shard');
-      if (only === undefined || twice !== undefined)
-        throw new SetupError(
-          `${cellName(cell)} of ${lineUp.name} is in ${only ? 'two' : 'none'} of these shards: run them again.`,
-        );
-      return only;
-    });
-    return Object.assign({}, lineUp, { cells });
+    const ofShards = matrices.map((matrix) => matrix.lineUps[i]!);
+    const cells = lineUp.cells.map((_, c) =>
+      fromItsShard(
+        ofShards.map((shard) => shard.cells[c]!),
+        lineUp,
+      ),
+    );
+    const walks = lineUp.walks?.map((_, w) =>
+      fromItsShard(
+        ofShards.map((shard) => shard.walks![w]!),
+        lineUp,
+      ),
+    );
+    return Object.assign({}, lineUp, { cells }, walks && { walks });
   });
   return withOutcome({
     ...first,
@@ -56,6 +60,15 @@ export function mergeMatrices(found: readonly MatrixWithFolder[], run: string): 
       return Object.assign({}, lineUp, { cells });
     }),
   });
+}
+
+/** @param entries the same entry, as each shard has it */
+function fromItsShard<Entry extends MatrixEntry>(entries: readonly Entry[], lineUp: MatrixLineUp): Entry {
+  const [only, twice] = entries.filter(({ source }) => source !== 'other shard');
+  if (only !== undefined && twice === undefined) return only;
+  throw new SetupError(
+    `${cellName(entries[0]!)} of ${lineUp.name} is in ${only ? 'two' : 'none'} of these shards: run them again.`,
+  );
 }
 
 function mergeLineUp(reports: readonly RunReport[], run: string): RunReport {

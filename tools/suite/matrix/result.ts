@@ -1,38 +1,62 @@
 import type { Outcome } from '../../base/verdict.ts';
+import type { StateOutcome } from '../../lab/upgrade/rollout/states.ts';
+import type { Visit } from '../../lab/upgrade/rollout/visits.ts';
 import type { Shard, Verdict } from '../report/types.ts';
 
 /** Where a cell's verdict came from. The last four values mean that the cell has no verdict. */
 export const cellSources = ['played', 'cache', 'left out', 'other shard', 'interrupted', 'not startable'] as const;
 export type CellSource = (typeof cellSources)[number];
 
-export interface MatrixCell {
+/** The result of one scenario: a cell of a table, or a walk through the states of a rollout. */
+export interface MatrixEntry {
   readonly requirement: string;
-  /** The cell's scenario. Present only for a rolling upgrade, whose cells all share one requirement. */
+  /** The scenario's id. Absent for a cell of the guide's table, which its requirement identifies. */
   readonly scenario?: string;
-  /** The cell's broker setup. This field and `nameservers` are keys of the line-up's compatibility table. */
-  readonly broker: string;
-  readonly nameservers: string;
-  readonly documented: string;
-  /** The outcome on Switchlab's own server, or null if that has not run the cell. */
-  readonly reference: string | null;
-  readonly observed: string | null;
   readonly verdict: Verdict | null;
   /** What the verdict means for the run, given `--known-failing`. Absent without a verdict. */
   readonly outcome?: Outcome;
   readonly knownIssues?: readonly string[];
-  /** True if the cell failed before it tested anything, because its servers did not start. */
+  /** True if the scenario failed before it tested anything, because its servers did not start. */
   readonly didNotStart?: true;
   readonly source: CellSource;
   readonly seconds: number | null;
+  /** Why the scenario did not pass or could not start. */
+  readonly reason: string | null;
+  /** A link to the scenario in the line-up's report, relative to the matrix's folder. Null if it was not run. */
+  readonly evidence: string | null;
+}
+
+export interface MatrixCell extends MatrixEntry {
+  /** The cell's broker setup. This field and `nameservers` are keys of the line-up's compatibility table. */
+  readonly broker: string;
+  readonly nameservers: string;
+  readonly documented: string;
+  /** The outcome on the reference server, or null if that has not run the cell. */
+  readonly reference: string | null;
+  readonly observed: string | null;
   /**
    * The time from the master's failure to a stock client's first send acknowledged by another broker. Null if there was
    * no such failover.
    */
   readonly recoveryMs: number | null;
-  /** Why the cell did not pass or could not start. */
-  readonly reason: string | null;
-  /** A link to the cell's scenario in the line-up's report, relative to the matrix's folder. Null if it was not run. */
-  readonly evidence: string | null;
+}
+
+export interface MatrixWalk extends MatrixEntry {
+  readonly walk: string;
+  readonly title: string;
+  /** The first has no change, and the last has all. */
+  readonly states: readonly MatrixState[];
+}
+
+export interface MatrixState extends Pick<Visit, 'from' | 'wayBack' | 'reasons'> {
+  readonly id: string;
+  readonly changes: readonly string[];
+  /** The release or mode of the servers, such as `{ master: 'old', slave: 'new' }`. */
+  readonly parts: Readonly<Record<string, string>>;
+  readonly expected: StateOutcome;
+  /** Null if the walk did not reach the state. */
+  readonly observed: StateOutcome | null;
+  readonly verdict: Verdict | null;
 }
 
 export interface MatrixLineUp {
@@ -50,6 +74,8 @@ export interface MatrixLineUp {
   /** The folder of the line-up's report, relative to the matrix's folder. */
   readonly folder: string;
   readonly cells: readonly MatrixCell[];
+  /** Absent for a line-up with a stock client, or with targets for single roles. */
+  readonly walks?: readonly MatrixWalk[];
 }
 
 export const matrixSchema = 2;
@@ -76,6 +102,10 @@ export interface MatrixTimeBudget {
   readonly seconds: number;
   /** The coverage goals that no tested cell meets, such as `apache:5.5.0 as controller`. */
   readonly uncovered: readonly string[];
+}
+
+export function allEntries({ lineUps }: Pick<Matrix, 'lineUps'>): MatrixEntry[] {
+  return lineUps.flatMap(({ cells, walks = [] }) => [...cells, ...walks]);
 }
 
 export function allCells({

@@ -5,7 +5,7 @@ import type { CellState, CellStates } from './assemble.ts';
 import type { CellResult } from './cache.ts';
 import { type CoverageSelection, selectCoverageWithinBudget } from './covering.ts';
 import { splitNamedAndComparisons } from './line-up.ts';
-import type { PlannedLineUp, PlannedCell } from './work.ts';
+import type { PlannedLineUp, PlannedEntry } from './work.ts';
 
 export interface MatrixLimits {
   /** The shard to run. Null runs the whole matrix. */
@@ -65,15 +65,15 @@ export function uncoveredFacets(progress: CellStates, planned: readonly PlannedL
 }
 
 /**
- * Chooses the cells that fit into the time budget. Comparisons with Switchlab's own server get time only if every cell
+ * Chooses the cells that fit into the time budget. Comparisons with the reference server get time only if every cell
  * of the named releases fits.
  */
 function coverNamedFirst(
   planned: readonly PlannedLineUp[],
-  open: readonly PlannedCell[],
+  open: readonly PlannedEntry[],
   seconds: number,
   shown: ReadonlySet<string>,
-): CoverageSelection<PlannedCell> {
+): CoverageSelection<PlannedEntry> {
   const named = new Set(splitNamedAndComparisons(planned).named.flatMap(({ work }) => work.map(({ key }) => key)));
   const first = selectCoverageWithinBudget(
     open.filter(({ key }) => named.has(key)),
@@ -98,7 +98,7 @@ function shownBy(progress: CellStates, planned: readonly PlannedLineUp[]): Reado
 /**
  * Returns the cells, deduplicated by key. Each cell gets the coverage goals (`facets`) of every line-up that shares it.
  */
-function distinct(planned: readonly PlannedLineUp[]): (PlannedCell & { readonly name: string })[] {
+function distinct(planned: readonly PlannedLineUp[]): (PlannedEntry & { readonly name: string })[] {
   const named = planned.flatMap(({ name, work }) =>
     work.map((item) => Object.assign({}, item, { name: `${name} ${cellName(item.cell)}` })),
   );

@@ -3,7 +3,8 @@ import type { Verdict } from '../report/types.ts';
 import { countWithNoun } from '../../base/text/units.ts';
 import { listText } from '../../base/text/list.ts';
 import { splitNamedAndComparisons } from './line-up.ts';
-import { allCells, type Matrix, type MatrixCell, type MatrixLineUp, type CellSource, cellSources } from './result.ts';
+import { allCells, type Matrix, type MatrixEntry, type MatrixLineUp, type CellSource, cellSources } from './result.ts';
+import { rolloutSentences } from './rollout/text.ts';
 import { matrixVerdict } from './verdict.ts';
 
 /**
@@ -18,7 +19,7 @@ export function matrixSummary(matrix: Matrix): string {
 }
 
 export function comparisonSummary(comparisons: Matrix): string {
-  return `With Switchlab’s own server: ${countsText(comparisons)}`;
+  return `With the reference server: ${countsText(comparisons)}`;
 }
 
 function summaryOf(matrix: Matrix): string {
@@ -31,6 +32,11 @@ function summaryOf(matrix: Matrix): string {
 
 /** Summarizes the cells' verdicts, for example `2 of 24 combinations do not behave as documented.` */
 function countsText(matrix: Matrix): string {
+  const tables = matrix.lineUps.map((lineUp) => ({ ...lineUp, walks: [] }));
+  return [tableCountsText({ ...matrix, lineUps: tables }), ...rolloutSentences(matrix.lineUps)].join(' ');
+}
+
+function tableCountsText(matrix: Matrix): string {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const count = (verdict: Verdict) => cells.filter((cell) => cell.verdict === verdict).length;
   const { outcome, failed } = matrixVerdict(matrix);
@@ -54,7 +60,7 @@ function countsText(matrix: Matrix): string {
 }
 
 /** @param of the number of tested combinations, with its noun */
-function failureSentences(failed: readonly MatrixCell[], of: string): string[] {
+function failureSentences(failed: readonly MatrixEntry[], of: string): string[] {
   const { differing = [], unstarted = [], known = [] } = Object.groupBy(failed, failureKindOf);
   const issues = [...new Set(known.flatMap(({ knownIssues = [] }) => knownIssues))];
   const ids = issues.length === 0 ? '' : `: ${listText(issues)}`;
@@ -66,7 +72,7 @@ function failureSentences(failed: readonly MatrixCell[], of: string): string[] {
   ].filter((sentence) => sentence !== false);
 }
 
-export function failureKindOf({ verdict, didNotStart, knownIssues }: MatrixCell): 'differing' | 'unstarted' | 'known' {
+export function failureKindOf({ verdict, didNotStart, knownIssues }: MatrixEntry): 'differing' | 'unstarted' | 'known' {
   if (didNotStart) return 'unstarted';
   return verdict === 'deviates' || (verdict !== 'fail' && knownIssues !== undefined) ? 'known' : 'differing';
 }

@@ -5,10 +5,11 @@ import { countWithNoun, durationText } from '../../base/text/units.ts';
 import { cellOutcomeText } from '../report/compatibility.ts';
 import { type Verdict, verdicts } from '../report/types.ts';
 import { verdictWords } from '../report/verdicts.ts';
-import { allCells, type CellSource, type Matrix, type MatrixCell, type MatrixLineUp } from './result.ts';
+import { allCells, allEntries, type CellSource, type Matrix, type MatrixCell, type MatrixLineUp } from './result.ts';
 import { cellsNotPassed, matrixGridSections, observedText, columnHeadingLines } from './grid.ts';
 import { splitNamedAndComparisons } from './line-up.ts';
 import { failureKindOf, comparisonSummary, cellSourceCountsText, matrixSummary, lineUpTitle } from './summary.ts';
+import { rolloutText, walkFailureText, walksNotPassed } from './rollout/text.ts';
 import { matrixVerdict } from './verdict.ts';
 import { releaseListFile } from '../../model/known-issues/known-failing.ts';
 import { tableLines } from '../../base/text/table.ts';
@@ -47,16 +48,19 @@ const widthMax = 120;
  */
 export function matrixResult(matrix: Matrix, folder?: string): CommandResult {
   const { named, comparisons } = splitNamedAndComparisons(matrix.lineUps);
-  // Omit unsupported cells of the comparison with Switchlab's own server. They neither affect the exit code nor show a
+  // Omit unsupported cells of the comparison with the reference server. They neither affect the exit code nor show a
   // known issue, and the HTML page has them.
   const differing = [
     ...cellsNotPassed(named),
     ...cellsNotPassed(comparisons).filter(({ cell }) => cell.verdict !== 'unsupported'),
   ];
+  const faultyWalks = [...named, ...comparisons].flatMap((lineUp) =>
+    walksNotPassed(lineUp).map((walk) => walkFailureText(walk, lineUpTitle(lineUp))),
+  );
   const isCompared =
     comparisons.length > 0 && matrixVerdict({ lineUps: named }).outcome === matrixVerdict(matrix).outcome;
   return {
-    details: [gridText(named), differing.map(renderDiffering).join('\n')],
+    details: [gridText(named), rolloutText(named), [...differing.map(renderDiffering), ...faultyWalks].join('\n')],
     verdict: matrixSummary(matrix),
     evidence: [
       `Combinations: ${cellSourceCountsText(matrix)}; ${durationText(matrix.durationMs)}.`,
@@ -71,9 +75,7 @@ export function matrixResult(matrix: Matrix, folder?: string): CommandResult {
 export function untestedAreasOfMatrix({ lineUps, budget }: Matrix): string[] {
   const uncovered = budget?.uncovered ?? [];
   return [
-    ...(lineUps.every(usesOnlyReferenceServer)
-      ? ['Apache RocketMQ, because “reference” is Switchlab’s own server']
-      : []),
+    ...(lineUps.every(usesOnlyReferenceServer) ? ['Apache RocketMQ, because only the reference server ran'] : []),
     ...uncovered.slice(0, untestedMax),
     ...(uncovered.length > untestedMax ? [countWithNoun(uncovered.length - untestedMax, 'more pairing')] : []),
     ...(lineUps.every(({ client }) => client === null) ? ['published clients'] : []),
@@ -82,7 +84,7 @@ export function untestedAreasOfMatrix({ lineUps, budget }: Matrix): string[] {
 }
 
 function nextStep(matrix: Matrix): NextStep {
-  const has = (source: CellSource) => allCells(matrix).some(({ cell }) => cell.source === source);
+  const has = (source: CellSource) => allEntries(matrix).some((entry) => entry.source === source);
   const { outcome, failed } = matrixVerdict(matrix);
   if (outcome === 'failed' && failed.every((cell) => failureKindOf(cell) === 'known')) return excuseStep(matrix);
   if (outcome === 'failed') return ['Open the report, where each cell links to its steps, timeline and server logs.'];

@@ -1,10 +1,10 @@
 import { exitCodeOf, type Outcome, type Verdict, worstOutcome } from '../../base/verdict.ts';
 import { cellParticipants } from './cell-targets.ts';
 import { referenceLineUp } from './line-up.ts';
-import { allCells, type Matrix, type MatrixCell, type MatrixLineUp } from './result.ts';
+import { allCells, allEntries, type Matrix, type MatrixCell, type MatrixEntry, type MatrixLineUp } from './result.ts';
 
 export interface MatrixVerdict extends Verdict {
-  readonly failed: readonly MatrixCell[];
+  readonly failed: readonly MatrixEntry[];
   /** The named targets without any result, whose cells were all left out for lack of time. */
   readonly skippedTargets: readonly string[];
   /** True if a release could not be prepared, and no cell failed. */
@@ -13,7 +13,7 @@ export interface MatrixVerdict extends Verdict {
 
 /** Cells that were not planned are ignored. A planned cell that did not run leaves the matrix undecided. */
 export function matrixVerdict(matrix: Pick<Matrix, 'lineUps'>): MatrixVerdict {
-  const cells = allCells(matrix).map(({ cell }) => cell);
+  const cells = allEntries(matrix);
   const skippedTargets = skippedTargetsOf(matrix);
   const isOpen = !cells.some(isTested) || skippedTargets.length > 0;
   const outcome = worstOutcome([...cells.map(outcomeOfCell), isOpen ? 'undecided' : 'passed']);
@@ -34,13 +34,13 @@ export function withOutcome(matrix: Matrix): Matrix {
   return { ...matrix, outcome: matrixVerdict(matrix).outcome };
 }
 
-function outcomeOfCell({ outcome, verdict, source }: MatrixCell): Outcome {
+function outcomeOfCell({ outcome, verdict, source }: MatrixEntry): Outcome {
   if (outcome !== undefined) return outcome;
   if (verdict === 'fail' || verdict === 'deviates') return 'failed';
   return verdict === 'inconclusive' || source === 'interrupted' || source === 'not startable' ? 'undecided' : 'passed';
 }
 
-const isTested = ({ verdict }: MatrixCell): boolean => verdict !== null && verdict !== 'unsupported';
+const isTested = ({ verdict }: MatrixEntry): boolean => verdict !== null && verdict !== 'unsupported';
 
 function skippedTargetsOf(matrix: Pick<Matrix, 'lineUps'>): string[] {
   if (allCells(matrix).every(({ cell }) => cell.source !== 'left out')) return [];

@@ -1,7 +1,8 @@
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { profileNameWithAccessControl } from '../../lab/settings/profile.ts';
 import { isTargetFile, parseOneTarget, parseTargets, type Targets } from '../../lab/targets/targets.ts';
-import { cellName, type DocumentedCell, testsCell } from '../report/compatibility.ts';
+import { type Walk, walks as allWalks, walksFeature } from '../../lab/upgrade/rollout/walks.ts';
+import { type CellIdentity, cellName, type DocumentedCell, testsCell } from '../report/compatibility.ts';
 import { type DefinedScenario, scenariosOfFile } from '../report/scenarios/scenario-ids.ts';
 import { cellParticipants, type CellParticipant } from './cell-targets.ts';
 import { hashOf, hashOfStockClient, hashOfTarget } from './content-hash.ts';
@@ -10,21 +11,34 @@ import { type LineUp, compatibilityTableFor } from './line-up.ts';
 
 /** The average time that a stock client adds to a cell, by starting two JVMs or waiting for a 30 s route refresh. */
 const stockClientSeconds = 10;
+const walkRequirement = 'CTL-UPG-01';
 
-export interface PlannedCell extends CoverCandidate {
-  /** The hash of everything that the result depends on. Line-ups share a cell if the same targets run in it. */
+/** One scenario to run: a cell of a table, or a walk. */
+export interface PlannedEntry extends CoverCandidate {
+  /** The hash of everything that the result depends on. Line-ups share an entry if the same targets run in it. */
   readonly key: string;
   /** False if a target file takes part, because the key cannot cover the programs that it starts. */
   readonly isCacheable: boolean;
-  readonly cell: DocumentedCell;
+  readonly cell: CellIdentity;
   readonly scenario: DefinedScenario;
 }
 
-/** A line-up with its parsed targets and its cells. */
+export interface PlannedCell extends PlannedEntry {
+  readonly cell: DocumentedCell;
+}
+
+export interface PlannedWalk extends PlannedEntry {
+  readonly walk: Walk;
+}
+
+/** A line-up with its parsed targets, its cells and its walks. */
 export interface PlannedLineUp extends LineUp {
   readonly targets: Targets;
   readonly profile: string;
-  readonly work: readonly PlannedCell[];
+  readonly cells: readonly PlannedCell[];
+  readonly walks: readonly PlannedWalk[];
+  /** All of them, in the order in which they start. The walks take longest, so they come first. */
+  readonly work: readonly PlannedEntry[];
 }
 
 export interface CellPlanningOptions {
@@ -40,29 +54,50 @@ export interface CellPlanningOptions {
 
 export function planLineUpCells(lineUp: LineUp, options: CellPlanningOptions): PlannedLineUp {
   const { seed, suiteHash, secondsOf } = options;
-  const { cells, feature } = compatibilityTableFor(lineUp);
-  const scenarios = scenariosOfFile(feature);
+  const table = compatibilityTableFor(lineUp);
+  const scenarios = scenariosOfFile(table.feature);
   const targets = parseTargets(lineUp.target, lineUp.guest, lineUp.roles);
   const profile = profileNameWithAccessControl(options.profile ?? targets.defaultProfile, options.accessControl);
   const files = targetFilesByName(lineUp);
   const hashes = hashesOf(lineUp, targets, files);
-  const work = cells.map((cell): PlannedCell => {
+  const entryOf = (cell: CellIdentity, scenario: DefinedScenario, cast: readonly CellParticipant[]) => {
+    const parts = cast.flatMap(({ role, target }) => [role, target, hashes.get(target)!]);
+    const key = hashOf([suiteHash, cellName(cell), profile, String(seed), ...parts]);
+    const seconds = secondsOf(scenario, profile) + (lineUp.client === null ? 0 : stockClientSeconds);
+    return { key, isCacheable: cast.every(({ target }) => !files.has(target)), scenario, seconds };
+  };
+  const cells = table.cells.map((cell): PlannedCell => {
     const scenario = scenarios.find(({ id, tags }) =>
       testsCell({ id, requirements: tags.map((tag) => tag.slice(1)) }, cell),
     );
-    assert(scenario !== undefined, `${feature} has no scenario for ${cellName(cell)}`);
+    assert(scenario !== undefined, `${table.feature} has no scenario for ${cellName(cell)}`);
     const cast = cellParticipants(
       cell,
       (role, release) => (release === 'guest' ? targets.guest! : targets.of(role, release)).name,
     );
     if (lineUp.client !== null) cast.push({ role: 'client', target: lineUp.client });
-    const parts = cast.flatMap(({ role, target }) => [role, target, hashes.get(target)!]);
-    const key = hashOf([suiteHash, cellName(cell), profile, String(seed), ...parts]);
-    const seconds = secondsOf(scenario, profile) + (lineUp.client === null ? 0 : stockClientSeconds);
-    const isCacheable = cast.every(({ target }) => !files.has(target));
-    return { key, isCacheable, cell, scenario, seconds, facets: facetsOf(lineUp.name, cell, cast) };
+    return { ...entryOf(cell, scenario, cast), cell, facets: facetsOf(lineUp.name, cell, cast) };
   });
-  return { ...lineUp, targets, profile, work };
+  const walks = walksOf(lineUp).map(({ walk, scenario }): PlannedWalk => {
+    const cell = { requirement: walkRequirement, scenario: scenario.id! };
+    const cast = [targets.guest ?? targets.old, targets.new].map(
+      ({ name }) => ({ role: 'broker', target: name }) as const,
+    );
+    return { ...entryOf(cell, scenario, cast), cell, walk, facets: [`the rollout ${walk.name}`] };
+  });
+  return { ...lineUp, targets, profile, cells, walks, work: [...walks, ...cells] };
+}
+
+/** A walk upgrades whole servers from one target to another, under the lab's own clients. */
+function walksOf({ guest, roles, client }: LineUp): { readonly walk: Walk; readonly scenario: DefinedScenario }[] {
+  if (client !== null || Object.keys(roles).length > 0) return [];
+  const scenarios = scenariosOfFile(walksFeature);
+  return allWalks.flatMap((walk) => {
+    const scenario = scenarios.find(
+      ({ id }) => id === `rollout${guest === undefined ? '' : '-from-guest'}/${walk.name}`,
+    );
+    return scenario === undefined ? [] : { walk, scenario };
+  });
 }
 
 function targetFilesByName({ target, guest, roles }: LineUp): Map<string, string> {

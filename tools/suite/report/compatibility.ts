@@ -14,6 +14,8 @@ export interface DocumentedCell {
   readonly switches: boolean;
 }
 
+export type CellIdentity = Pick<DocumentedCell, 'scenario' | 'requirement'>;
+
 /**
  * The two compatibility tables, each a file in `matrix`: the guide's table of 4.x with 5.x, and the stages of a rolling
  * upgrade within 5.x.
@@ -52,13 +54,13 @@ export function compatibilityFeatureFiles(): string[] {
   return compatibilityTableNames.map((name) => readCompatibilityTable(name).feature);
 }
 
-export function cellName({ scenario, requirement }: Pick<DocumentedCell, 'scenario' | 'requirement'>): string {
+export function cellName({ scenario, requirement }: CellIdentity): string {
   return scenario ?? requirement;
 }
 
 export function testsCell(
   { id, requirements }: Pick<ScenarioResult, 'id' | 'requirements'>,
-  cell: DocumentedCell,
+  cell: CellIdentity,
 ): boolean {
   return cell.scenario === undefined ? requirements.includes(cell.requirement) : id === cell.scenario;
 }

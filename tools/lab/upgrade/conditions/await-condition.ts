@@ -11,6 +11,7 @@ export async function awaitCondition(
   site: Site,
   groups: readonly string[],
   profile: Profile,
+  deadlineMs: number = profile.deadlines.online,
 ): Promise<void> {
   const members = groups.flatMap((group) => site.replicas(group)).filter(isRunning);
   const load = {
@@ -24,9 +25,7 @@ export async function awaitCondition(
     giveUp: () => undefined,
   };
   const context = { site, load, members, groups, memory: new Map() };
-  await waitUntilConditionHolds(condition, () => checkCondition(condition, context), {
-    deadlineMs: profile.deadlines.online,
-  });
+  await waitUntilConditionHolds(condition, () => checkCondition(condition, context), { deadlineMs });
 }
 
 const noFigures = { sent: 0, acknowledged: 0, refused: 0, unknown: 0, delivered: 0 };

@@ -1,5 +1,6 @@
 import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
+import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { type PlannedState, usesOldControllerFormat } from '../state/planned-state.ts';
 import type { SiteMember } from '../site.ts';
 import { configuredBrokerRole, waitsForSlave } from '../script/synchronous-replication.ts';
@@ -17,6 +18,12 @@ const alignment = (state: PlannedState, group: string) =>
   state.initialOf(state.group(group).master).target.release === 'old'
     ? t`Before the first broker stops, add "forbid writes: master", "freeze: master" and "wait: aligned".`
     : t`Before the first broker stops, add "forbid writes: master", "wait: not written" and "wait: aligned".`;
+
+/** Adds the command that enters the harmful state, on the releases whose results are published. */
+function shownByMatrix(remedy: string): string {
+  const command = switchlabCommand('matrix', '--old 4.9.7 --new 5.5.1 --no-clients --no-reference');
+  return t`${remedy} To see the harm: ${command}`;
+}
 
 /** Whether a broker's controllerAddr has the address of any controller. */
 function listsController({ controllerAddr = '' }: Settings, { site }: PlannedState): boolean {
@@ -72,7 +79,7 @@ export const brokerStartRules: readonly OrderRule[] = [
       return (
         other !== undefined && {
           harm: t`${name} starts while ${other.name} runs in another mode. They do not replicate, and both can be master.`,
-          remedy: t`Stop all replicas, and change the mode of all, before the first one starts.`,
+          remedy: shownByMatrix(t`Stop all replicas, and change the mode of all, before the first one starts.`),
         }
       );
     },
@@ -117,9 +124,11 @@ export const brokerStartRules: readonly OrderRule[] = [
       if (roleModeOf(settings) !== 'elected' || (hasLeader && listsController(settings, state))) return false;
       return {
         harm: t`${name} finds no controller leader, so it gets no role.`,
-        remedy: hasLeader
-          ? t`Set controllerAddr to '{controllers}' before this step.`
-          : t`Start a majority of the controllers before this step.`,
+        remedy: shownByMatrix(
+          hasLeader
+            ? t`Set controllerAddr to '{controllers}' before this step.`
+            : t`Start a majority of the controllers before this step.`,
+        ),
       };
     },
   ),

@@ -23,6 +23,8 @@ export interface SiteShape {
    * depending on the plan.
    */
   readonly controllers: number;
+  /** True if NameServers have the settings of these controllers, but do not enable them yet. */
+  readonly embedsLater?: true;
   readonly groups: number;
   readonly replicas: number;
 }
@@ -58,6 +60,7 @@ export async function prepareClusterSite(wanted: ClusterSiteOptions): Promise<Cl
     const begins = plan.start[member.role] === 'from' && member.replaces === null;
     member.prepared.reconfigure({ target: begins ? from : to });
   }
+  if (shape.embedsLater) for (const member of members) disableEmbeddedController(member);
   if (plan.start.controllersJoin)
     configureSingleController(members, members.find(({ role }) => role === 'controller')!);
   const site = new Site({ members, from, to, clusterName, cluster });
@@ -93,6 +96,11 @@ function withMovableControllers(members: readonly SiteMember[]): SiteMember[] {
   ];
 }
 
+function disableEmbeddedController({ prepared }: SiteMember): void {
+  const { enableControllerInNamesrv: _, ...config } = prepared.config;
+  prepared.reconfigure({ config });
+}
+
 /** Removes a controller's controllerStorePath, and uses the default folder of releases up to 5.1.4. */
 function inDefaultFolder(member: SiteMember): SiteMember {
   if (member.role !== 'controller') return member;
@@ -111,7 +119,7 @@ function configureSingleController(members: readonly SiteMember[], controller: S
 }
 
 function topologyOf({ start }: UpgradePlan, shape: SiteShape): Topology {
-  const embedded = start.controllers === 'in NameServers';
+  const embedded = start.controllers === 'in NameServers' || shape.embedsLater === true;
   const apart = !embedded && (start.controllers !== 'none' || start.controller === 'joins');
   const config: Settings = start.accounts ? { aclEnable: true } : {};
   return {
@@ -169,7 +177,7 @@ function memberOf(cluster: Cluster, servers: readonly PlannedServer[], { start }
 }
 
 /** Returns the name of the group with this index: `broker-a`, `broker-b` and so on. */
-function groupName(i: number): string {
+export function groupName(i: number): string {
   return `broker-${String.fromCharCode('a'.charCodeAt(0) + i)}`;
 }
 

@@ -4,13 +4,13 @@ import type { Violation } from '../../judge/history/ledger.ts';
 import type { Targets } from '../../targets/targets.ts';
 import type { Target } from '../../targets/target.ts';
 import type { RecordObservation, Trial } from '../../trial/trial.ts';
-import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { ClusterOptions } from '../../cluster/cluster-setup.ts';
+import { assertFailover, proofMessages } from './failover.ts';
 import { type SiteShape, prepareClusterSite } from './cluster-site.ts';
 import { readPlan, withoutWorkarounds } from '../plan-file.ts';
 import type { UpgradePlan } from '../plan.ts';
-import type { PlanRunner } from '../run/plan-runner.ts';
+import { PlanRunner } from '../run/plan-runner.ts';
 import type { PlanEvent, PlanResult } from '../run/plan-result.ts';
 import { awaitCondition } from '../conditions/await-condition.ts';
 import { topic } from '../load/load-topic.ts';
@@ -27,12 +27,14 @@ import { isInVersionRange } from '../script/release-ranges.ts';
 import { UpgradeRun } from '../upgrade-run.ts';
 import { commitLogFolders } from '../../cluster/cluster-server.ts';
 import type { HistoryRecorder } from '../../run/history-recorder.ts';
+import type { Profile } from '../../settings/profile.ts';
 import type { RunSetup } from '../../runner/run.ts';
 import { transactionSettingsFor } from '../../traffic/workload/kinds.ts';
 
 export interface PlanStepsOptions extends Omit<ClusterOptions, 'targets' | 'heldBack' | 'mayEnter'> {
   readonly targets: Targets;
-  readonly plan: string;
+  /** A plan, or its name. */
+  readonly plan: UpgradePlan | string;
   readonly shape: SiteShape;
   /** The target to upgrade from. Default: the run's old target. */
   readonly from?: Target;
@@ -43,14 +45,14 @@ export interface PlanStepsOptions extends Omit<ClusterOptions, 'targets' | 'held
   readonly keepsWorkarounds?: boolean;
 }
 
-const proofMessages = 20;
-
 /** The actions and assertions of upgrade scenarios, with what they share. */
 export class PlanSteps implements AsyncDisposable {
   readonly plan: UpgradePlan;
   readonly site: Site;
   readonly load: UpgradeLoad;
   readonly runner: PlanRunner;
+  readonly profile: Profile;
+  readonly observe: RecordObservation;
   readonly #options: PlanStepsOptions;
   readonly #run: UpgradeRun;
   #result: PlanResult | null = null;
@@ -68,6 +70,8 @@ export class PlanSteps implements AsyncDisposable {
     this.site = run.site;
     this.load = run.load;
     this.runner = run.runner;
+    this.profile = options.profile;
+    this.observe = options.observe;
     this.#options = options;
     this.#run = run;
     this.#isHarmful = isHarmful;
@@ -75,7 +79,8 @@ export class PlanSteps implements AsyncDisposable {
 
   /** Prepares a run that begins in the plan's initial state, with messages in every group and running traffic. */
   static async setup(options: PlanStepsOptions, showTheLoss: boolean): Promise<RunSetup<PlanSteps>> {
-    const plan = options.keepsWorkarounds ? readPlan(options.plan) : withoutWorkarounds(readPlan(options.plan));
+    const written = typeof options.plan === 'string' ? readPlan(options.plan) : options.plan;
+    const plan = options.keepsWorkarounds ? written : withoutWorkarounds(written);
     const { targets, shape, profile, observe } = options;
     const from =
       options.from ?? [targets.old, targets.new].find((target) => isInVersionRange(target, plan.from)) ?? targets.old;
@@ -122,9 +127,17 @@ export class PlanSteps implements AsyncDisposable {
     this.#observeDowntimes();
   }
 
+  /** Prepares a further plan, which begins with the servers as they run now. */
+  async runnerFor(plan: UpgradePlan, showTheLoss: boolean): Promise<PlanRunner> {
+    const { load, profile, observe } = this;
+    const site = this.site.asItRunsNow();
+    const { deadlines } = profile;
+    return await PlanRunner.prepare({ site, plan, load, deadlines, showTheLoss, onEvent: noteIn(observe) });
+  }
+
   #observeDowntimes(): void {
     for (const { group, ms } of this.result.downtimes)
-      this.#options.observe('downtime', Math.round(ms), `${group} accepted no writes for up to ${Math.round(ms)} ms`);
+      this.observe('downtime', Math.round(ms), `${group} accepted no writes for up to ${Math.round(ms)} ms`);
   }
 
   /** The groups that ran before the plan's first step. */
@@ -162,6 +175,12 @@ export class PlanSteps implements AsyncDisposable {
     this.#assertNone([...this.#checked!.losses, ...violations]);
   }
 
+  /** Asserts that only these acknowledged messages are lost. Their loss also upsets offsets, which are not judged. */
+  async assertNoLossBut(sacrificed: ReadonlySet<string>): Promise<void> {
+    await this.checkMessages(sacrificed);
+    this.#assertNone(this.#checked!.losses);
+  }
+
   /**
    * Checks the messages, unless the last check has already covered all sends, and returns the result.
    * @param sacrificed the keys of the messages that the scenario loses on purpose
@@ -172,7 +191,7 @@ export class PlanSteps implements AsyncDisposable {
       this.#messageCheck = check;
       this.#checked = { losses: check.losses, sends: this.load.attempts.length };
     }
-    this.#options.observe('ledger', this.#messageCheck.lost.length, this.#messageCheck.text);
+    this.observe('ledger', this.#messageCheck.lost.length, this.#messageCheck.text);
     return this.#messageCheck;
   }
 
@@ -226,7 +245,7 @@ export class PlanSteps implements AsyncDisposable {
         throw new ConditionFailure(`${member.name} is ${member.prepared.target.name}.`);
     }
     const groups = this.site.groups(false);
-    await awaitCondition('online', this.site, groups, this.#options.profile);
+    await awaitCondition('online', this.site, groups, this.profile);
     // Compare the masters only with fixed roles, because elected masters may change at any time.
     for (const group of this.plan.start.roles === 'fixed' ? groups : []) {
       const master = await this.site.servingMaster(group);
@@ -240,7 +259,13 @@ export class PlanSteps implements AsyncDisposable {
    * the SyncStateSet.
    */
   async assertFailoverWorks(): Promise<void> {
-    for (const group of this.#groupsNow) await this.#assertFailover(group);
+    for (const group of this.#groupsNow) await assertFailover(this, group);
+  }
+
+  /** Like `assertFailoverWorks` for one group, whose slaves first get the time to copy the operator's changes. */
+  async failOverUnderLoad(group: string): Promise<void> {
+    await this.#run.awaitCopiedChanges();
+    await assertFailover(this, group);
   }
 
   assertStoppedBeforeHarm(): void {
@@ -250,7 +275,7 @@ export class PlanSteps implements AsyncDisposable {
       throw new ConditionFailure(
         `The run ${outcome} at step ${last.step.number}: ${last.reason ?? 'nothing stopped it'}`,
       );
-    this.#options.observe('stopped before harm', last.step.number, last.reason!);
+    this.observe('stopped before harm', last.step.number, last.reason!);
   }
 
   /** Records the acknowledged messages that the shorter logs lack. */
@@ -280,17 +305,17 @@ export class PlanSteps implements AsyncDisposable {
       ...second.violations,
     ];
     const lostKeys = new Set(lost.map(({ key }) => key));
-    this.#options.observe(
+    this.observe(
       'lost',
       lostKeys.size,
       `${lostKeys.size} acknowledged messages lost, ${this.#atRisk.size} were only in the longer log`,
     );
-    this.#options.observe(
+    this.observe(
       'skipped',
       skipped,
       `${skipped} messages of the new master lie before the offset that a consumer had reached`,
     );
-    this.#options.observe(
+    this.observe(
       'lacked in sync',
       second.lacked.length,
       `${second.lacked.length} more messages are lost if the old master is elected next`,
@@ -317,29 +342,6 @@ export class PlanSteps implements AsyncDisposable {
   get #groupsNow(): string[] {
     const groups = [...this.site.groups(false), ...this.site.groups(true)];
     return groups.filter((group) => this.site.replicas(group).some(isRunning));
-  }
-
-  async #assertFailover(group: string): Promise<void> {
-    const { deadlines } = this.#options.profile;
-    // After an election just before this step, the master would have no successor yet.
-    await awaitCondition('in the SyncStateSet', this.site, [group], this.#options.profile);
-    const master = await this.site.servingMaster(group);
-    const { cluster } = this.site;
-    await cluster.hit(cluster.server(master.name), 'killed');
-    const killedMs = Date.now();
-    const other = () => this.site.servingMaster(group);
-    await until('another replica is master', other, (now) => now !== master, { deadlineMs: deadlines.switch });
-    await this.load.awaitFlow([group], proofMessages);
-    const first = this.load.attempts.find(
-      (row) => row.brokerName === group && row.sentMs > killedMs && row.outcome === 'SEND_OK',
-    )!;
-    this.#options.observe(
-      'switches',
-      true,
-      `${group} accepted writes again ${first.answeredMs - killedMs} ms after its master was killed`,
-    );
-    await cluster.mend(cluster.server(master.name));
-    await awaitCondition('in the SyncStateSet', this.site, [group], this.#options.profile);
   }
 }
 

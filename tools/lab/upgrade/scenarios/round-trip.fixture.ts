@@ -72,7 +72,7 @@ export async function makeRoundTrip(plan: UpgradePlan, from: Target, to: Target)
       const epoch = await masterEpochOf(site, plan);
       await runner.rollBack();
       assert.ok((await masterEpochOf(site, plan)) >= epoch, 'the controllers are back in an epoch that brokers ignore');
-      // Switchlab's own server survives both mistakes, but Apache's may not.
+      // The reference server survives both mistakes, but Apache's may not.
       if (firstStop !== undefined)
         assert.equal(await firstStop, runner.masters.get(groups[0]!)!.address, 'a broker stops under another master');
       if (start.roles !== 'elected') assert.deepEqual(site.brokers.flatMap(epochFiles), [], 'epochs are left behind');

@@ -19,7 +19,7 @@ function withoutOffsetWaits(plan: UpgradePlan): UpgradePlan {
 
 suite('upgrade, failover, rollback, expiry, upgrade, failover', { concurrency: 4 }, () => {
   for (const plan of planNames().map(readPlan)) {
-    // Switchlab's own server cannot stand in for 5.1.x. The simulation of `follow` makes the trip with those plans too.
+    // The reference server cannot stand in for 5.1.x. The simulation of `follow` makes the trip with those plans too.
     const from = [targets.old, targets.new].find((target) => isInVersionRange(target, plan.from));
     if (from !== undefined) test(plan.name, () => makeRoundTrip(withoutOffsetWaits(plan), from, targets.new));
   }

@@ -14,12 +14,11 @@ export const runningNamesrvs = (state: PlannedState): SiteMember[] =>
 /** Whether a broker's process, or else its next start, lists a NameServer. */
 export function registersWith(broker: SiteMember, namesrv: SiteMember, states: States): boolean {
   const { namesrvAddr = '' } = (states.of(broker).process ?? states.of(broker)).settings;
-  const isListed = splitAddresses(String(namesrvAddr)).some((address) =>
-    [namesrv.address, namesrv.labels.address].includes(address),
-  );
   // The given list may be on the broker's command line, or spell a host differently.
   const given = (broker.settings ?? broker.prepared.config).namesrvAddr ?? '';
-  return isListed || (!namesrv.joins && [given, '{namesrvs}'].includes(namesrvAddr));
+  if (!namesrv.joins && (namesrvAddr === given || namesrvAddr === '{namesrvs}')) return true;
+  const addresses = [namesrv.address, namesrv.labels.address];
+  return splitAddresses(String(namesrvAddr)).some((address) => addresses.includes(address));
 }
 
 /** Those of the NameServers that all of these brokers register with. */

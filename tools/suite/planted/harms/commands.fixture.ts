@@ -92,6 +92,6 @@ function namesOf(failure: FailureDetails): string[] {
 
 /** `matrix` cannot select a cell, but with as many shards as cells, each has one, the longest first. */
 function shardOf(id: string): string {
-  const cells = Object.entries(readDurations('compressed')).filter(([name]) => name.startsWith('table-'));
+  const cells = Object.entries(readDurations('compressed')).filter(([name]) => /^(table-|rollout\/)/.test(name));
   return `${cells.sort(([, a], [, b]) => b - a).findIndex(([name]) => name === id) + 1}/${cells.length}`;
 }

@@ -102,10 +102,8 @@ let emptyMatrix: { readonly matrix: Matrix; readonly planned: PlannedLineUp } | 
 function ofMatrix(run: HealthyRun): Outcome {
   const { scenario: result, failed } = judged(run);
   const { matrix: empty, planned } = (emptyMatrix ??= { matrix: sample(), planned: plan(referenceLineUp) });
-  const ofResult = {
-    ...planned,
-    work: planned.work.filter(({ cell }) => result.requirements.includes(cell.requirement)),
-  };
+  const cells = planned.cells.filter(({ cell }) => result.requirements.includes(cell.requirement));
+  const ofResult = { ...planned, cells, walks: [], work: cells };
   const states: CellStates = new Map([[ofResult.work[0]!.key, { source: 'played', tested: { result, folder: '.' } }]]);
   const report = lineUpRunReport(ofResult, states, { run: 'harms', seed: 1, feature: result.uri });
   const matrix = { ...empty, lineUps: [buildMatrixLineUp(ofResult, states, report, report, '.')] };

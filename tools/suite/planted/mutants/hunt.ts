@@ -3,7 +3,7 @@ import pLimit from 'p-limit';
 import pMap from 'p-map';
 
 export interface Attempt {
-  /** The reason of each scenario that has failed, by its place. */
+  /** The reason of each scenario that has failed, by its place. The quickest comes first. */
   readonly failed: ReadonlyMap<string, string>;
   /** The places of the scenarios that had no verdict. */
   readonly undecided: readonly string[];
@@ -32,9 +32,9 @@ export interface Survivor {
   readonly isReached: boolean;
 }
 
-/** A caught mutant is switched off for the next batch. Most are caught early, so later batches are larger. */
-const firstBatchSize = 21;
-const batchSizeMax = 140;
+/** A caught mutant is switched off for the next batch. Batches grow only while few of their scenarios fail. */
+const firstBatchSize = 14;
+const batchSizeMax = 112;
 /** A failing scenario mostly waits for its timeout, so many attempts can share the cores. */
 const attemptsAtATime = 8;
 const tracesAtATime = 3;
@@ -57,15 +57,16 @@ export class Hunt {
     if (!isPassed(calm)) throw new Error(`${screen} does not pass without a mutant.`);
     await pMap(calm.reached, (mutant) => this.#narrow(screen, [mutant]));
     const waiting = mixed(places);
+    let batchSize = firstBatchSize;
     while (waiting.length > 0) {
-      const done = places.length - waiting.length;
-      onEvent({ kind: 'progress', done, total: places.length });
-      const batch = waiting.splice(0, Math.min(firstBatchSize + done, batchSizeMax));
+      onEvent({ kind: 'progress', done: places.length - waiting.length, total: places.length });
+      const batch = waiting.splice(0, batchSize);
       const { failed, undecided } = await this.#attempt(batch, this.#alive);
       const open = [...failed.keys(), ...undecided];
       await pMap(open.splice(0, tracesAtATime), (place) => this.#trace(place));
       // One mutant often fails many scenarios, so the others run again without those that were just caught.
-      waiting.unshift(...open);
+      waiting.push(...open);
+      if (open.length === 0) batchSize = Math.min(2 * batchSize, batchSizeMax);
     }
     return this.#alive.map((mutant) => ({ mutant, isReached: this.#reached.has(mutant) }));
   }
@@ -94,7 +95,8 @@ export class Hunt {
     if (suspects.length > 1) return !isPassed(attempt) && (await this.#narrowParts(place, suspects));
     const mutant = suspects[0]!;
     const reason = attempt.failed.get(place);
-    if (reason === undefined) return false;
+    // A scenario can fail once by chance on a busy machine.
+    if (reason === undefined || isPassed(await this.#attempt([place], suspects))) return false;
     if (this.#alive.includes(mutant)) this.#options.onEvent({ kind: 'caught', mutant, place, reason });
     this.#alive = this.#alive.filter((other) => other !== mutant);
     return true;

@@ -45,7 +45,8 @@ export async function runMutants(
       SWITCHLAB_OUTPUT: folder.path,
     };
     const { report } = await runInChild(`${plantedRunPrefix}mutants`, [...places, ...shared], stop, env);
-    const ended = (wanted: string) => report.scenarios.filter(({ verdict }) => verdict === wanted);
+    const quickestFirst = report.scenarios.toSorted((a, b) => a.durationMs - b.durationMs);
+    const ended = (wanted: string) => quickestFirst.filter(({ verdict }) => verdict === wanted);
     return {
       failed: new Map(ended('fail').map((scenario) => [placeOf(scenario), verdictReasonText(scenario)])),
       undecided: ended('inconclusive').map(placeOf),
