@@ -76,14 +76,14 @@ export function planLineUpCells(lineUp: LineUp, options: CellPlanningOptions): P
       (role, release) => (release === 'guest' ? targets.guest! : targets.of(role, release)).name,
     );
     if (lineUp.client !== null) cast.push({ role: 'client', target: lineUp.client });
-    return { ...entryOf(cell, scenario, cast), cell, facets: facetsOf(lineUp.name, cell, cast) };
+    return Object.assign(entryOf(cell, scenario, cast), { cell, facets: facetsOf(lineUp.name, cell, cast) });
   });
   const walks = walksOf(lineUp).map(({ walk, scenario }): PlannedWalk => {
     const cell = { requirement: walkRequirement, scenario: scenario.id! };
     const cast = [targets.guest ?? targets.old, targets.new].map(
       ({ name }) => ({ role: 'broker', target: name }) as const,
     );
-    return { ...entryOf(cell, scenario, cast), cell, walk, facets: [`the rollout ${walk.name}`] };
+    return Object.assign(entryOf(cell, scenario, cast), { cell, walk, facets: [`the rollout ${walk.name}`] });
   });
   return { ...lineUp, targets, profile, cells, walks, work: [...walks, ...cells] };
 }

@@ -24,7 +24,7 @@ export function planOfChanges(walk: Walk, state: State, changes: readonly Change
   const parsed = (steps: readonly object[]) => parsePlan(walk.name, JSON.stringify({ start, steps }), cluster);
   const stagesOf = (change: Change): readonly PlanStage[] =>
     change.kind === 'move group'
-      ? readPlan(groupMovePlan).stages.map((stage) => ({ ...stage, groups: [groupOf(change)!] }))
+      ? readPlan(groupMovePlan).stages.map((stage) => Object.assign({}, stage, { groups: [groupOf(change)!] }))
       : parsed(restartSteps(change, serversIn(walk, [...state, change]))).stages;
   return { ...parsed([{ wait: 'online' }]), groups, stages: changes.flatMap(stagesOf) };
 }

@@ -30,8 +30,10 @@ export interface Walk {
 export const walksFeature = 'matrix/rollouts/walks.feature';
 
 const namesrvs = ['namesrv-0', 'namesrv-1', 'namesrv-2'] as const;
-const [master, slave, third] = ['broker-a-0', 'broker-a-1', 'broker-a-2'] as const;
+const master = 'broker-a-0';
+const slave = 'broker-a-1';
 const groupA = [master, slave];
+const threeMembers = [...groupA, 'broker-a-2'];
 const groupB = ['broker-b-0', 'broker-b-1'];
 
 const upgrade = (server: string, ...after: string[]): Change => ({
@@ -103,8 +105,8 @@ export const walks: readonly Walk[] = [
     shape: { ...pair.shape, replicas: 3 },
     roles: 'dledger',
     brokerSettings: {},
-    parts: { members: [...groupA, third] },
-    changes: inTurn([...groupA, third]),
+    parts: { members: threeMembers },
+    changes: inTurn(threeMembers),
   },
   {
     name: 'within-controller-mode',

@@ -13,7 +13,9 @@ import { safeRoute, statesOfWalk } from './states.ts';
 import { rolloutText } from './text.ts';
 
 const works = { observed: 'works, but cannot fail over', wayBack: 'works', reasons: [] } as const;
-const [slave, master, both] = ['broker-a-1', 'broker-a-0', 'broker-a-1+broker-a-0'];
+const master = 'broker-a-0';
+const slave = 'broker-a-1';
+const both = `${slave}+${master}`;
 
 function walked(verdict: Verdict, changes: Record<string, Partial<Visit> | null> = {}): MatrixWalk {
   const visits = [
