@@ -46,6 +46,15 @@ Feature: What a master answers to an operator's requests at the edge of their ru
         | GET_ALL_TOPIC_CONFIG         | SUCCESS | | topicConfigTable: {Edge: null, First: {perm: 6}, TBW102: {perm: 7}} |
         | GET_ALL_TOPIC_CONFIG         | SUCCESS | | topicConfigTable: {broker-a: {perm: 7}, SCHEDULE_TOPIC_XXXX: {readQueueNums: 18}} |
 
+    @id:requests-about-system-topics
+    Scenario: a master creates a system topic if validateSystemTopicWhenUpdateTopic is turned off
+      Then the master answers these requests
+        | request                 | code    | with | response |
+        | UPDATE_BROKER_CONFIG    | SUCCESS | body: validateSystemTopicWhenUpdateTopic=false | |
+        | every request           |         | topic: rmq_sys_edge, defaultTopic: TBW102, readQueueNums: 2, writeQueueNums: 2, perm: 6, topicFilterType: SINGLE_TAG | |
+        | UPDATE_AND_CREATE_TOPIC | SUCCESS | | |
+        | GET_TOPIC_CONFIG        | SUCCESS | | readQueueNums: 2 |
+
   Rule: A consumer group has the defaults for what an operator leaves out
 
     @id:requests-about-groups

@@ -16,12 +16,12 @@ Feature: The states of a rollout
       Examples:
         | walk                  | id                    |
         | to-controller-mode    | to-controller-mode    |
+        | dledger               | dledger               |
         | synchronous-pair      | synchronous-pair      |
         | asynchronous-pair     | asynchronous-pair     |
         | master-switched-first | master-switched-first |
         | slave-switched-first  | slave-switched-first  |
         | no-controller         | no-controller         |
-        | dledger               | dledger               |
 
     @id:rollout-from-guest @mixed
     Scenario Outline: every state of the rollout <walk> from the guest is as expected
@@ -34,9 +34,9 @@ Feature: The states of a rollout
         | walk                   | id                     |
         | within-controller-mode | within-controller-mode |
         | to-controller-mode     | to-controller-mode     |
+        | dledger                | dledger                |
         | synchronous-pair       | synchronous-pair       |
         | asynchronous-pair      | asynchronous-pair      |
         | master-switched-first  | master-switched-first  |
         | slave-switched-first   | slave-switched-first   |
         | no-controller          | no-controller          |
-        | dledger                | dledger                |

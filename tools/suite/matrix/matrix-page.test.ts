@@ -142,5 +142,8 @@ test('a failure with the reference is in the headline if it alone decides the ex
     { ...reference!, cells: apache!.cells },
     { ...apache!, cells: reference!.cells },
   ];
-  assert.match(matrixSummary({ ...sample(), lineUps }), /^All 12 .* reference server: 1 of 1 combination does not behave/);
+  assert.match(
+    matrixSummary({ ...sample(), lineUps }),
+    /^All 12 .* reference server: 1 of 1 combination does not behave/,
+  );
 });

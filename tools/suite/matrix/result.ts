@@ -48,7 +48,7 @@ export interface MatrixWalk extends MatrixEntry {
   readonly states: readonly MatrixState[];
 }
 
-export interface MatrixState extends Pick<Visit, 'from' | 'wayBack' | 'reasons'> {
+export interface MatrixState extends Pick<Visit, 'from' | 'wayBack' | 'reasons' | 'avoided'> {
   readonly id: string;
   readonly changes: readonly string[];
   /** The release or mode of the servers, such as `{ master: 'old', slave: 'new' }`. */

@@ -8,14 +8,15 @@ import { awaitCondition } from '../conditions/await-condition.ts';
 import { topic } from '../load/load-topic.ts';
 import { messagesOfMaster } from '../load/master-reads.ts';
 import type { PlanSteps } from '../scenarios/plan-steps.ts';
+import { hasKnownIssue } from '../script/release-ranges.ts';
 import { expectedOutcome, modesByGroup, outcomeOfFailovers, type ServerState, type StateOutcome } from './states.ts';
+import type { Visit } from './visits.ts';
 
-export interface Finding {
-  readonly observed: StateOutcome;
-  readonly reasons: readonly string[];
-}
+export type Finding = Pick<Visit, 'observed' | 'reasons' | 'avoided'>;
 
 const proofMessages = 10;
+/** These lose messages after any crash, and only when that broker next leads. They would spoil the states that follow. */
+const dledgerCrashIssues = ['dledger-crash-hides-messages', 'dledger-queues-emptied-after-kill'];
 
 /** Resolves to why the work failed, or to null. An error that says nothing about the servers is thrown. */
 export async function whyFails(work: Promise<unknown>): Promise<string | null> {
@@ -44,16 +45,18 @@ export class StateProbe {
   async tryAll(servers: readonly ServerState[]): Promise<Finding> {
     const harm = await this.findHarm(expectedOutcome(servers));
     if (harm !== null) return harm;
+    const avoided = this.#crashIssue;
+    const fault = avoided === undefined ? 'killed' : 'terminated';
     const failsOver: boolean[] = [];
     const reasons: string[] = [];
     for (const [group, modes] of modesByGroup(servers)) {
       const hasFailover = !modes.includes('fixed');
-      const reason = hasFailover ? await whyFails(this.#steps.failOverUnderLoad(group)) : null;
+      const reason = hasFailover ? await whyFails(this.#steps.failOverUnderLoad(group, fault)) : null;
       failsOver.push(hasFailover && reason === null);
       if (reason !== null) reasons.push(reason);
     }
     const loss = failsOver.includes(true) ? await this.#findLoss() : null;
-    return loss ?? { observed: outcomeOfFailovers(failsOver), reasons };
+    return loss ?? { observed: outcomeOfFailovers(failsOver), reasons, avoided };
   }
 
   /** @param expected what is expected to fail is watched for a quiet period, and not until its deadline */
@@ -75,6 +78,11 @@ export class StateProbe {
       (await attempt('offline', load.awaitFlow(groups, proofMessages))) ??
       (await attempt(unreplicated, awaitCondition('caught up', site, groups, profile, deadlineOf(unreplicated))))
     );
+  }
+
+  get #crashIssue(): string | undefined {
+    const members = this.#steps.site.cluster.running('broker').filter(({ mode }) => mode === 'dledger');
+    return dledgerCrashIssues.find((id) => members.some(({ prepared }) => hasKnownIssue(prepared.target, id)));
   }
 
   /** Checks that the listed masters serve every message that has been acknowledged so far. */

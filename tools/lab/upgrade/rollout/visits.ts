@@ -13,6 +13,8 @@ export interface Visit {
   readonly observed: StateOutcome;
   /** Null for the start, and until it has been tried. */
   readonly wayBack: WayBack | null;
+  /** The known issue because of which the master was stopped cleanly, and not killed. */
+  readonly avoided?: string;
   /** What was seen to go wrong, in the state or on the way back. */
   readonly reasons: readonly string[];
 }

@@ -6,7 +6,7 @@ import type { Target } from '../../targets/target.ts';
 import type { RecordObservation, Trial } from '../../trial/trial.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { ClusterOptions } from '../../cluster/cluster-setup.ts';
-import { assertFailover, proofMessages } from './failover.ts';
+import { assertFailover, type MasterLoss, proofMessages } from './failover.ts';
 import { type SiteShape, prepareClusterSite } from './cluster-site.ts';
 import { readPlan, withoutWorkarounds } from '../plan-file.ts';
 import type { UpgradePlan } from '../plan.ts';
@@ -263,9 +263,9 @@ export class PlanSteps implements AsyncDisposable {
   }
 
   /** Like `assertFailoverWorks` for one group, whose slaves first get the time to copy the operator's changes. */
-  async failOverUnderLoad(group: string): Promise<void> {
+  async failOverUnderLoad(group: string, fault: MasterLoss): Promise<void> {
     await this.#run.awaitCopiedChanges();
-    await assertFailover(this, group);
+    await assertFailover(this, group, fault);
   }
 
   assertStoppedBeforeHarm(): void {

@@ -2,7 +2,7 @@
 import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import { isHarmful, stateText } from '../../../lab/upgrade/rollout/states.ts';
 import type { MatrixState, MatrixWalk } from '../result.ts';
-import { safeRoute, wayBackText } from './states.ts';
+import { observedStateText, safeRoute, wayBackText } from './states.ts';
 
 const boxWidth = 250;
 const lineHeight = 17;
@@ -58,7 +58,7 @@ function renderBox({ state, x, y }: Box, height: number, evidence: string | null
     html`<text class="${kind}" x="${x + padding}" y="${y + padding + (row + 0.75) * lineHeight}">${text}</text>`;
   const lines = [
     ...parts.map((text, row) => line(text, row)),
-    line(sign + (state.observed ?? 'not reached'), parts.length, 'seen'),
+    line(sign + observedStateText(state), parts.length, 'seen'),
     wayBack === '' ? noHtml : line(`way back: ${wayBack}`, parts.length + 1),
   ];
   const title = isOnRoute ? html`<title>On the safe route</title>` : noHtml;
@@ -66,8 +66,8 @@ function renderBox({ state, x, y }: Box, height: number, evidence: string | null
   return evidence === null || state.observed === null ? box : html`<a href="${evidence}">${box}</a>`;
 }
 
-function kindOf({ verdict, observed }: MatrixState): string {
+function kindOf({ verdict, observed, avoided }: MatrixState): string {
   if (verdict !== 'pass') return verdict === 'fail' ? 'fail' : 'open';
-  if (isHarmful(observed!)) return 'harmful';
+  if (isHarmful(observed!) || avoided !== undefined) return 'harmful';
   return observed === 'safe' ? 'safe' : 'works';
 }

@@ -15,7 +15,11 @@ const file = path.join(projectRoot, 'matrix/rollouts/results.yaml');
 const header =
   '# Written by `node tools/dev/publish/rollouts.ts RUN`. The keys are the releases, the walk and the state.\n';
 
-const stateSchema = z.strictObject({ observed: z.enum(stateOutcomes), wayBack: z.enum(waysBack).optional() });
+const stateSchema = z.strictObject({
+  observed: z.enum(stateOutcomes),
+  wayBack: z.enum(waysBack).optional(),
+  avoided: z.string().optional(),
+});
 const walkSchema = z.strictObject({
   verdict: z.string(),
   seed: z.number(),
@@ -49,8 +53,8 @@ const isOfApache = ({ target, guest }: MatrixLineUp): boolean =>
   [...target.split(','), guest ?? target].every((name) => name.startsWith('apache:'));
 
 function recordOf({ verdict, knownIssues, reason, states }: MatrixWalk, seed: number): z.output<typeof walkSchema> {
-  const reached = states.flatMap(({ id, observed, wayBack }) =>
-    observed === null ? [] : [[id, { observed, wayBack: wayBack ?? undefined }] as const],
+  const reached = states.flatMap(({ id, observed, wayBack, avoided }) =>
+    observed === null ? [] : [[id, { observed, wayBack: wayBack ?? undefined, avoided }] as const],
   );
   return {
     verdict: verdict!,

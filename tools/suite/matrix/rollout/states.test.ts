@@ -79,6 +79,20 @@ test('a state without a way back fails the matrix, and the states that it kept f
   ]);
 });
 
+test('a state in which a known loss kept the walk from killing a broker is not shown as safe', () => {
+  const walk = walked('pass');
+  const states = walk.states.map((state) => Object.assign(state, { observed: 'safe', avoided: 'some-issue' }));
+  assert.deepEqual(safeRoute({ ...walk, states }), []);
+  assert.match(
+    rolloutText(matrixWith(walk).lineUps),
+    /new {4}fails over, but a crash loses data {2}works {5}no kill: some-issue/,
+  );
+  assert.match(
+    matrixSummary(matrixWith(walk)),
+    /No broker was killed where that is known to lose messages: some-issue\./,
+  );
+});
+
 test('if the final audit fails, no state of the walk is confirmed', () => {
   const walk = walked('fail');
   assert.deepEqual(verdictsOf(walk), Array(4).fill('inconclusive'));

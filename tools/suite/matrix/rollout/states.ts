@@ -39,6 +39,7 @@ export function statesOfWalk(
     wayBack: visit?.wayBack ?? null,
     verdict: visit === undefined ? null : verdictOf(visit, expected),
     reasons: visit?.reasons ?? [],
+    avoided: visit?.avoided,
   }));
 }
 
@@ -53,10 +54,16 @@ export function allWalks(lineUps: readonly MatrixLineUp[]): MatrixWalk[] {
 export function safeRoute({ states }: MatrixWalk): MatrixState[] {
   const route: MatrixState[] = [];
   for (let state = states.at(-1); state !== undefined; state = states.find(({ id }) => id === route[0]!.from)) {
-    if (state.verdict !== 'pass' || isHarmful(state.observed!)) return [];
+    if (state.verdict !== 'pass' || isHarmful(state.observed!) || state.avoided !== undefined) return [];
     route.unshift(state);
   }
   return route;
+}
+
+export function observedStateText({ observed, avoided }: MatrixState): string {
+  return observed === 'safe' && avoided !== undefined
+    ? 'fails over, but a crash loses data'
+    : (observed ?? 'not reached');
 }
 
 export function wayBackText({ changes, observed, wayBack }: MatrixState): string {

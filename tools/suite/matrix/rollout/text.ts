@@ -4,7 +4,7 @@ import { isHarmful, stateText } from '../../../lab/upgrade/rollout/states.ts';
 import { verdictWords } from '../../report/verdicts.ts';
 import { columnHeadingLines } from '../grid.ts';
 import type { MatrixLineUp, MatrixState, MatrixWalk } from '../result.ts';
-import { allWalks, wayBackText } from './states.ts';
+import { allWalks, observedStateText, wayBackText } from './states.ts';
 
 const wasWalked = ({ states }: MatrixWalk): boolean => states.some(({ observed }) => observed !== null);
 
@@ -22,16 +22,17 @@ function walkLines({ title, states }: MatrixWalk): string[] {
   const heading = [...Object.keys(states[0]!.parts), 'what happened', 'way back'];
   const rows = states.map((state) => [
     ...Object.values(state.parts),
-    state.observed ?? 'not reached',
+    observedStateText(state),
     wayBackText(state),
     remarkOn(state),
   ]);
   return [title, ...tableLines([heading, ...rows], { indent: '  ' })];
 }
 
-function remarkOn({ verdict }: MatrixState): string {
+function remarkOn({ verdict, avoided }: MatrixState): string {
   if (verdict === 'fail') return '✕ not as expected';
-  return verdict === 'inconclusive' ? '? not confirmed' : '';
+  if (verdict === 'inconclusive') return '? not confirmed';
+  return avoided === undefined ? '' : `no kill: ${avoided}`;
 }
 
 export function walksNotPassed(lineUp: MatrixLineUp): MatrixWalk[] {
@@ -63,6 +64,7 @@ export function rolloutSentences(lineUps: readonly MatrixLineUp[]): string[] {
   const otherFailures = walks.filter(
     (walk) => walk.verdict === 'fail' && walk.states.every(({ verdict }) => verdict !== 'fail'),
   );
+  const avoided = new Set(states.flatMap((state) => state.avoided ?? []));
   const counts = [
     `${pass.length} as expected${harmful === 0 ? '' : ` (${harmful} harmful)`}`,
     fail.length > 0 && `${fail.length} not as expected`,
@@ -71,6 +73,7 @@ export function rolloutSentences(lineUps: readonly MatrixLineUp[]): string[] {
   return [
     `Of ${countWithNoun(states.length, 'state')} of a rollout: ${counts.filter(Boolean).join(', ')}.`,
     otherFailures.length > 0 && `${countWithNoun(otherFailures.length, 'rollout')} failed another check.`,
+    avoided.size > 0 && `No broker was killed where that is known to lose messages: ${[...avoided].join(', ')}.`,
     issues.size > 0 && `Known issues in rollouts: ${[...issues].join(', ')}.`,
   ].filter((sentence) => sentence !== false);
 }
