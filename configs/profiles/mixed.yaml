@@ -14,6 +14,9 @@ keys:
     checkSyncStateSetPeriod: 1000 # documented: 5000
     haSendHeartbeatInterval: 1000 # documented: 5000
     registerNameServerPeriod: 10000 # documented: 30000
+    # These two save CPU time; tuned says how.
+    transactionMetricFlushInterval: 300 # documented: 10000
+    timerFlushIntervalMs: 3000 # documented: 1000
     waitTimeMillsInSendQueue: 5000 # documented: 200. Raised so that a busy test machine does not cause rejected sends
 deadlines:
   ready: 60 s

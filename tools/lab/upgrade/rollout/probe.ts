@@ -4,6 +4,7 @@ import { until } from '../../../base/waiting/until.ts';
 import { countWithNoun } from '../../../base/text/units.ts';
 import { keysOf } from '../../judge/history/ledger.ts';
 import type { Profile } from '../../settings/profile.ts';
+import { inheritedRelease } from '../../targets/target.ts';
 import { awaitCondition } from '../conditions/await-condition.ts';
 import { topic } from '../load/load-topic.ts';
 import { messagesOfMaster } from '../load/master-reads.ts';
@@ -15,8 +16,8 @@ import type { Visit } from './visits.ts';
 export type Finding = Pick<Visit, 'observed' | 'reasons' | 'avoided'>;
 
 const proofMessages = 10;
-/** These lose messages after any crash, and only when that broker next leads. They would spoil the states that follow. */
-const dledgerCrashIssues = ['dledger-crash-hides-messages', 'dledger-queues-emptied-after-kill'];
+/** Each damages a broker's queues in a crash. That shows only when it next leads, and so would spoil a later state. */
+const dledgerCrashIssues = ['dledger-crash-hides-messages', 'dledger-queues-emptied-after-kill', 'dledger-queues-not-rebuilt-after-crash'];
 
 /** Resolves to why the work failed, or to null. An error that says nothing about the servers is thrown. */
 export async function whyFails(work: Promise<unknown>): Promise<string | null> {
@@ -82,7 +83,8 @@ export class StateProbe {
 
   get #crashIssue(): string | undefined {
     const members = this.#steps.site.cluster.running('broker').filter(({ mode }) => mode === 'dledger');
-    return dledgerCrashIssues.find((id) => members.some(({ prepared }) => hasKnownIssue(prepared.target, id)));
+    const targets = members.map(({ prepared }) => prepared.target).filter((target) => inheritedRelease(target) !== null);
+    return dledgerCrashIssues.find((id) => targets.some((target) => hasKnownIssue(target, id)));
   }
 
   /** Checks that the listed masters serve every message that has been acknowledged so far. */

@@ -85,7 +85,7 @@ test('a state in which a known loss kept the walk from killing a broker is not s
   assert.deepEqual(safeRoute({ ...walk, states }), []);
   assert.match(
     rolloutText(matrixWith(walk).lineUps),
-    /new {4}fails over, but a crash loses data {2}works {5}no kill: some-issue/,
+    /new {4}fails over, but a crash can lose data {2}works {5}no kill: some-issue/,
   );
   assert.match(
     matrixSummary(matrixWith(walk)),

@@ -62,7 +62,7 @@ export function safeRoute({ states }: MatrixWalk): MatrixState[] {
 
 export function observedStateText({ observed, avoided }: MatrixState): string {
   return observed === 'safe' && avoided !== undefined
-    ? 'fails over, but a crash loses data'
+    ? 'fails over, but a crash can lose data'
     : (observed ?? 'not reached');
 }
 
