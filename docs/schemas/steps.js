@@ -50,6 +50,8 @@ defineParameterType({ name: 'site', regexp: /(\d+) NameServers?, (?:(\d+) contro
 Given(`NameServers with {setting}`); // before: the step that starts the cluster
 Given(`a DLedger broker of the {party}, with traffic`);
 Given(`a cluster of {site}{release}, with traffic, before the upgrade plan {string}{harm}`);
+Given(`a cluster on the guest, with traffic, before the rollout {string}`);
+Given(`a cluster on the old release, with traffic, before the rollout {string}`);
 Given(`a consumer group whose committed offsets the slaves had time to copy`); // after: producers and consumers work
 Given(`a controller of the {party} leads the others`);
 Given(`a gRPC producer and consumer at work through the Proxy`);
@@ -73,6 +75,7 @@ Given(`brokers with the settings`); // before: the step that starts the cluster
 Given(`brokers with {setting}`); // before: the step that starts the cluster
 Given(`brokers {releases} under controllers {releases}`);
 Given(`controllers with {setting}`); // before: the step that starts the cluster
+Given(`fixed roles for a slave of the {party} and a master of the {party}, with traffic`);
 Given(`messages that only the master has`); // after: producers and consumers work
 Given(`producers and consumers start`);
 Given(`producers and consumers work for longer than replication may lag`);
@@ -142,6 +145,7 @@ Then(`every running replica has that static topic`); // after: an operator creat
 Then(`every running replica has that topic with batch queues`); // after: an operator creates a topic with batch queues
 Then(`every running replica has the offsets of that batch`); // after: a batch is sent to that topic
 Then(`every send was acknowledged, and every message was delivered once`); // after: a producer and a consumer of a stock client at work
+Then(`every state is as expected, and has a way back unless it loses data`); // after: a cluster before an upgrade plan; every state of the rollout is entered, and left by a rollback
 Then(`every step of the plan succeeds`); // after: a cluster before an upgrade plan; the plan is run
 Then(`every upgraded replica refuses to start`); // after: a cluster before an upgrade plan; the operator …
 Then(`every {role} has {setting}`);
@@ -154,6 +158,7 @@ Then(`messages that ended with {word} are delivered`); // after: producers and c
 Then(`mqadmin of Apache RocketMQ shows the present roles, epochs and SyncStateSet`);
 Then(`no acknowledged message is lost`); // after: a step that sends messages, such as "producers and consumers work"
 Then(`no confirm offset is beyond the log end or smaller than the one before`); // after: a learner copies the log in the documented frames
+Then(`no message is lost outside a state that is expected to lose data`); // after: a cluster before an upgrade plan; every state of the rollout is entered, and left by a rollback
 Then(`no message is lost that the settings protect`); // after: a step that sends messages, such as "producers and consumers work"
 Then(`no other replica becomes master`); // after: the master is killed, terminated, paused or disconnected; producers and consumers work
 Then(`no refused message is stored`); // after: producers and consumers work
@@ -262,6 +267,7 @@ When(`clients repeat their successful requests to the new master`); // after: a 
 When(`controllers and brokers {shape}`);
 When(`each replica in turn is killed as master and comes back`);
 When(`every controller is killed when only the leader has logged a request`);
+When(`every state of the rollout is entered, and left by a rollback`); // after: a cluster before an upgrade plan; a cluster on the old release, with traffic, before the rollout "…"
 When(`from now on {who} {failpoint}`);
 When(`more topics and consumer groups are created`); // after: topics and consumer groups are created
 When(`producers start again`); // after: producers and consumers work

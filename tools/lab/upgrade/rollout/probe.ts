@@ -17,7 +17,11 @@ export type Finding = Pick<Visit, 'observed' | 'reasons' | 'avoided'>;
 
 const proofMessages = 10;
 /** Each damages a broker's queues in a crash. That shows only when it next leads, and so would spoil a later state. */
-const dledgerCrashIssues = ['dledger-crash-hides-messages', 'dledger-queues-emptied-after-kill', 'dledger-queues-not-rebuilt-after-crash'];
+const dledgerCrashIssues = [
+  'dledger-crash-hides-messages',
+  'dledger-queues-emptied-after-kill',
+  'dledger-queues-not-rebuilt-after-crash',
+];
 
 /** Resolves to why the work failed, or to null. An error that says nothing about the servers is thrown. */
 export async function whyFails(work: Promise<unknown>): Promise<string | null> {
@@ -83,7 +87,9 @@ export class StateProbe {
 
   get #crashIssue(): string | undefined {
     const members = this.#steps.site.cluster.running('broker').filter(({ mode }) => mode === 'dledger');
-    const targets = members.map(({ prepared }) => prepared.target).filter((target) => inheritedRelease(target) !== null);
+    const targets = members
+      .map(({ prepared }) => prepared.target)
+      .filter((target) => inheritedRelease(target) !== null);
     return dledgerCrashIssues.find((id) => targets.some((target) => hasKnownIssue(target, id)));
   }
 

@@ -1,0 +1,95 @@
+# Written by `node tools/dev/publish/rollouts.ts RUN`. The keys are the releases, the walk and the state.
+4.9.7 → 5.5.1:
+  to-controller-mode:
+    verdict: pass
+    seed: 1
+    states:
+      start:
+        observed: works, but cannot fail over
+      namesrv-0:
+        observed: works, but cannot fail over
+        wayBack: works
+      namesrv-0+controller:
+        observed: works, but cannot fail over
+        wayBack: works
+      namesrv-0+controller+broker-a:
+        observed: works, but only one group can fail over
+        wayBack: works
+      namesrv-0+controller+broker-a+namesrv-1:
+        observed: works, but only one group can fail over
+        wayBack: works
+      namesrv-0+controller+broker-a+namesrv-1+broker-b:
+        observed: safe
+        wayBack: works
+  synchronous-pair:
+    verdict: pass
+    seed: 1
+    states:
+      start:
+        observed: works, but cannot fail over
+      broker-a-1:
+        observed: works, but cannot fail over
+        wayBack: works
+      broker-a-0:
+        observed: works, but cannot fail over
+        wayBack: works
+      broker-a-1+broker-a-0:
+        observed: works, but cannot fail over
+        wayBack: works
+  asynchronous-pair:
+    verdict: pass
+    seed: 1
+    states:
+      start:
+        observed: works, but cannot fail over
+      broker-a-1:
+        observed: works, but cannot fail over
+        wayBack: works
+      broker-a-0:
+        observed: works, but cannot fail over
+        wayBack: works
+      broker-a-1+broker-a-0:
+        observed: works, but cannot fail over
+        wayBack: works
+  master-switched-first:
+    verdict: pass
+    seed: 1
+    states:
+      start:
+        observed: works, but cannot fail over
+      mode:
+        observed: works, but does not replicate
+        wayBack: works
+  slave-switched-first:
+    verdict: pass
+    seed: 1
+    states:
+      start:
+        observed: works, but cannot fail over
+      mode:
+        observed: loses data
+        wayBack: loses data
+  no-controller:
+    verdict: deviates
+    seed: 1
+    knownIssues:
+      - time-lookup-skips-messages
+    states:
+      start:
+        observed: works, but cannot fail over
+      mode:
+        observed: offline
+        wayBack: works
+  dledger:
+    verdict: fail
+    seed: 1
+    reason: '55 acknowledged messages are missing. broker-a-1 acknowledged the first of them in this state: fault "killed" on broker-a-0. Expected that no acknowledged message is lost when every state of the rollout is entered, and left by a rollback. This occurred in 2 of 2 runs.'
+    states:
+      start:
+        observed: safe
+      broker-a-0:
+        observed: safe
+        wayBack: works
+      broker-a-0+broker-a-1:
+        observed: loses data
+        wayBack: works
