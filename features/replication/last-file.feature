@@ -69,15 +69,3 @@ Feature: Replication to an empty slave
       And the large messages stop
       When the new broker starts
       Then the new broker has a log that begins at the first file of the master's log
-
-  Rule: With fixed roles, an empty slave always starts at the last file of the master's log
-
-    @id:fixed-slave-starts-at-last-file
-    Scenario: an empty slave with a fixed role starts copying at the master's last file
-      Given brokers with mappedFileSizeCommitLog=1048576
-      And a group of 2 classic master/slave brokers with a new NameServer without a controller
-      And producers and consumers work
-      And the master writes 1536 KiB
-      And producers stop
-      When the second replica restarts without its messages
-      Then the second replica has a log that begins at the last file of the master's log

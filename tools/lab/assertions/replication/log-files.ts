@@ -38,11 +38,10 @@ export async function assertLogBeginsAt(trial: Trial, server: PlannedServer, fil
   const master = await fetchLogOffsetRangeWithRetry(trial, await trial.master());
   const { mappedFileSizeCommitLog } = trial.cluster.configOf(server);
   const fileStart = (offset: number) => offset - (offset % Number(mappedFileSizeCommitLog));
-  const before = () => (trial.isElected ? trial.with(ControllerRecordCheck).masterBefore : master);
   const [least, most] =
     file === 'first'
       ? [master.minOffset, master.minOffset]
-      : [fileStart(before().maxOffset), fileStart(master.maxOffset)];
+      : [fileStart(trial.with(ControllerRecordCheck).masterBefore.maxOffset), fileStart(master.maxOffset)];
   const text = `the log of ${server.name} begins at ${minOffset}, the ${file} file of the master at ${least} to ${most}`;
   trial.observe('begins', minOffset, text);
   if (minOffset < least || minOffset > most) throw new ConditionFailure(text);

@@ -26,7 +26,7 @@ test('unsupported broker settings are rejected before anything starts, with the 
   assert.throws(() => check(line, 'reference:old', 'reference:new'), {
     name: 'SetupError',
     message:
-      /^b0\.conf:3 storeType = defaultRocksDB \(in this file and 1 more\): Switchlab's own .*\.\n.*\n .*apache:4\.9\.7$/,
+      /^b0\.conf:3 storeType = defaultRocksDB \(in this file and 1 more\): The reference server .*\.\n.*\n .*apache:4\.9\.7$/,
   });
   check(line, 'reference:old', 'reference:new', { storeType: 'default' });
   check(line, '4.9.7', '5.3.3');
