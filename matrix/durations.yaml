@@ -229,6 +229,13 @@ compressed:
   rollback-of-plan/nameservers-one-by-one: 41.9
   rollback-of-plan/rolling-restart: 7.6
   rolling-restart: 3.9
+  rollout/asynchronous-pair: 19.9
+  rollout/dledger: 35.8
+  rollout/master-switched-first: 21.9
+  rollout/no-controller: 34.9
+  rollout/slave-switched-first: 37.5
+  rollout/synchronous-pair: 21.2
+  rollout/to-controller-mode: 137.6
   routes-from-last-namesrv: 23.2
   running-id-not-removed: 6.1
   scan-interval/300: 19
@@ -630,6 +637,13 @@ tuned:
   rollback-of-plan/nameservers-one-by-one: 48.4
   rollback-of-plan/rolling-restart: 85
   rolling-restart: 66.5
+  rollout/asynchronous-pair: 98.7
+  rollout/dledger: 178
+  rollout/master-switched-first: 58.2
+  rollout/no-controller: 74.1
+  rollout/slave-switched-first: 58.1
+  rollout/synchronous-pair: 107.3
+  rollout/to-controller-mode: 270
   routes-from-last-namesrv: 57.6
   running-id-not-removed: 11.3
   scan-interval/300: 17.7

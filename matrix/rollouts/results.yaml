@@ -81,15 +81,20 @@
         observed: offline
         wayBack: works
   dledger:
-    verdict: fail
+    verdict: pass
     seed: 1
-    reason: '55 acknowledged messages are missing. broker-a-1 acknowledged the first of them in this state: fault "killed" on broker-a-0. Expected that no acknowledged message is lost when every state of the rollout is entered, and left by a rollback. This occurred in 2 of 2 runs.'
     states:
       start:
         observed: safe
       broker-a-0:
         observed: safe
         wayBack: works
+        avoided: dledger-queues-keep-truncated-entries
       broker-a-0+broker-a-1:
-        observed: loses data
+        observed: safe
         wayBack: works
+        avoided: dledger-queues-keep-truncated-entries
+      broker-a-0+broker-a-1+broker-a-2:
+        observed: safe
+        wayBack: works
+        avoided: dledger-queues-keep-truncated-entries

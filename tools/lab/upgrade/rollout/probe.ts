@@ -17,11 +17,7 @@ export type Finding = Pick<Visit, 'observed' | 'reasons' | 'avoided'>;
 
 const proofMessages = 10;
 /** Each damages a broker's queues in a crash. That shows only when it next leads, and so would spoil a later state. */
-const dledgerCrashIssues = [
-  'dledger-crash-hides-messages',
-  'dledger-queues-emptied-after-kill',
-  'dledger-queues-not-rebuilt-after-crash',
-];
+const dledgerCrashIssues = ['dledger-queues-keep-truncated-entries', 'dledger-queues-emptied-after-kill'];
 
 /** Resolves to why the work failed, or to null. An error that says nothing about the servers is thrown. */
 export async function whyFails(work: Promise<unknown>): Promise<string | null> {

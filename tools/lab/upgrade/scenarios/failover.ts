@@ -27,6 +27,8 @@ export async function assertFailover(
   const awaitInSync = () => awaitCondition(isDledger ? 'caught up' : 'in the SyncStateSet', site, [group], profile);
   // After an election just before this step, the master would have no successor yet.
   await awaitInSync();
+  // A DLedger follower copies topics only every 10 s, and as leader would create a missing one with fewer queues.
+  if (isDledger) await awaitCondition('topics known', site, [group], profile);
   const master = await site.servingMaster(group);
   await cluster.hit(cluster.server(master.name), fault);
   const lostMs = Date.now();

@@ -4,7 +4,7 @@ import { isHarmful, stateText } from '../../../lab/upgrade/rollout/states.ts';
 import type { MatrixState, MatrixWalk } from '../result.ts';
 import { observedStateText, safeRoute, wayBackText } from './states.ts';
 
-const boxWidth = 250;
+const boxWidth = 305;
 const lineHeight = 17;
 const padding = 7;
 const gap = { across: 14, down: 26 };

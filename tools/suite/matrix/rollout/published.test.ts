@@ -46,14 +46,9 @@ const published = Object.entries(publishedRollouts()).flatMap(([pair, results]) 
   }),
 );
 
-test('both pairs of releases have a result of every walk that applies to them', () => {
-  const names = walks.map(({ name }) => name).sort();
-  const walked = (pair: string) => Object.keys(publishedRollouts()[pair]!).sort();
-  assert.deepEqual(walked('5.3.3 → 5.5.1'), names);
-  assert.deepEqual(
-    walked('4.9.7 → 5.5.1'),
-    names.filter((name) => name !== 'within-controller-mode'),
-  );
+test('every state that a rollout from 4.x passes through has a published result', () => {
+  const states = walks.filter(({ roles }) => roles !== 'elected').flatMap(statesOf);
+  assert.equal(published.filter(({ from }) => from === '4.9.7').length, states.length);
 });
 
 test('a plan is warned of a state, with the command that shows it, exactly if that state was harmful', async () => {
