@@ -4,7 +4,8 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'yaml';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { builtInScenarios } from '../scenarios/scenario-ids.ts';
+import { walksFeature } from '../../../lab/upgrade/rollout/walks.ts';
+import { builtInScenarios, scenariosOfFile } from '../scenarios/scenario-ids.ts';
 import { migrateReport } from './results.ts';
 
 test('scenarios in an old report get their ids, even if two had the same title', () => {
@@ -19,7 +20,7 @@ test('scenarios in an old report get their ids, even if two had the same title',
 });
 
 test('the tables of former titles and of durations refer to ids that exist', () => {
-  const ids = new Set(builtInScenarios().map(({ id }) => id));
+  const ids = new Set([...builtInScenarios(), ...scenariosOfFile(walksFeature)].map(({ id }) => id));
   const tables = (file: string) =>
     Object.values(parse(readFileSync(path.join(projectRoot, 'matrix', file), 'utf8')) as Record<string, object>);
   const named = [
