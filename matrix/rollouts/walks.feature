@@ -30,13 +30,17 @@ Feature: The states of a rollout
       Then every state is as expected, and has a way back unless it loses data
       And no message is lost outside a state that is expected to lose data
 
+      @large
       Examples:
         | walk                   | id                     |
         | within-controller-mode | within-controller-mode |
         | to-controller-mode     | to-controller-mode     |
-        | dledger                | dledger                |
-        | synchronous-pair       | synchronous-pair       |
-        | asynchronous-pair      | asynchronous-pair      |
-        | master-switched-first  | master-switched-first  |
-        | slave-switched-first   | slave-switched-first   |
-        | no-controller          | no-controller          |
+
+      Examples:
+        | walk                  | id                    |
+        | dledger               | dledger               |
+        | synchronous-pair      | synchronous-pair      |
+        | asynchronous-pair     | asynchronous-pair     |
+        | master-switched-first | master-switched-first |
+        | slave-switched-first  | slave-switched-first  |
+        | no-controller         | no-controller         |

@@ -43,6 +43,8 @@ const releaseRange = z.string().regex(/^((>=|<=)?\d+\.\d+\.\d+( \|\| | |$))+$/, 
 
 /** The `trigger` of the issues that any failover causes, including a planned one. */
 export const failoverTrigger = 'a master is replaced';
+/** The `trigger` of the issues that any crash of a broker causes. */
+export const crashTrigger = 'a broker is killed';
 
 /** The actions during the final audit's restarts that can trigger a known data loss. */
 const endingTriggers = ['disconnected-master', 'writes-during-shutdown', 'timers-during-restart'] as const;

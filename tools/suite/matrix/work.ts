@@ -92,11 +92,13 @@ export function planLineUpCells(lineUp: LineUp, options: CellPlanningOptions): P
 function walksOf({ guest, roles, client }: LineUp): { readonly walk: Walk; readonly scenario: DefinedScenario }[] {
   if (client !== null || Object.keys(roles).length > 0) return [];
   const scenarios = scenariosOfFile(walksFeature);
-  return allWalks.flatMap((walk) => {
-    const scenario = scenarios.find(
-      ({ id }) => id === `rollout${guest === undefined ? '' : '-from-guest'}/${walk.name}`,
-    );
-    return scenario === undefined ? [] : { walk, scenario };
+  const outline = guest === undefined ? 'rollout' : 'rollout-from-guest';
+  // Without a guest, the old release is 4.x, which has no controller mode.
+  const possible = allWalks.filter(({ roles }) => guest !== undefined || roles !== 'elected');
+  return possible.map((walk) => {
+    const scenario = scenarios.find(({ id }) => id === `${outline}/${walk.name}`);
+    assert(scenario !== undefined, `${walksFeature} has no scenario for the walk ${walk.name}`);
+    return { walk, scenario };
   });
 }
 

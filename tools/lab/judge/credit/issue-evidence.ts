@@ -90,7 +90,7 @@ function matches(pattern: string, lines: string): boolean {
   }
 }
 
-function modesOf({ enableControllerMode, enableDLegerCommitLog }: Settings): ReplicationMode[] {
+export function modesOf({ enableControllerMode, enableDLegerCommitLog }: Settings): ReplicationMode[] {
   if (isSettingTrue(enableControllerMode)) return ['controller'];
   return isSettingTrue(enableDLegerCommitLog) ? ['dledger'] : ['fixed-roles', 'single'];
 }

@@ -2,6 +2,14 @@ import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { ConditionFailure, ProcessExit } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { countWithNoun } from '../../../base/text/units.ts';
+import type { ClusterServer } from '../../cluster/cluster-server.ts';
+import { modesOf } from '../../judge/credit/issue-evidence.ts';
+import {
+  crashTrigger,
+  type KnownIssue,
+  knownIssues,
+  releaseMayHaveIssue,
+} from '../../../model/known-issues/known-issue.ts';
 import { keysOf } from '../../judge/history/ledger.ts';
 import type { Profile } from '../../settings/profile.ts';
 import { inheritedRelease } from '../../targets/target.ts';
@@ -9,15 +17,12 @@ import { awaitCondition } from '../conditions/await-condition.ts';
 import { topic } from '../load/load-topic.ts';
 import { messagesOfMaster } from '../load/master-reads.ts';
 import type { PlanSteps } from '../scenarios/plan-steps.ts';
-import { hasKnownIssue } from '../script/release-ranges.ts';
 import { expectedOutcome, modesByGroup, outcomeOfFailovers, type ServerState, type StateOutcome } from './states.ts';
 import type { Visit } from './visits.ts';
 
 export type Finding = Pick<Visit, 'observed' | 'reasons' | 'avoided'>;
 
 const proofMessages = 10;
-/** Each damages a broker's queues in a crash. That shows only when it next leads, and so would spoil a later state. */
-const dledgerCrashIssues = ['dledger-queues-keep-truncated-entries', 'dledger-queues-emptied-after-kill'];
 
 /** Resolves to why the work failed, or to null. An error that says nothing about the servers is thrown. */
 export async function whyFails(work: Promise<unknown>): Promise<string | null> {
@@ -57,7 +62,9 @@ export class StateProbe {
       if (reason !== null) reasons.push(reason);
     }
     const loss = failsOver.includes(true) ? await this.#findLoss() : null;
-    return loss ?? { observed: outcomeOfFailovers(failsOver), reasons, avoided };
+    const outcome = outcomeOfFailovers(failsOver);
+    const observed = outcome === 'safe' && avoided !== undefined ? 'fails over, but a crash can lose data' : outcome;
+    return loss ?? { observed, reasons, avoided };
   }
 
   /** @param expected what is expected to fail is watched for a quiet period, and not until its deadline */
@@ -81,12 +88,16 @@ export class StateProbe {
     );
   }
 
+  /** The known issue that makes any crash lose messages. Such a loss shows later, and would spoil another state. */
   get #crashIssue(): string | undefined {
-    const members = this.#steps.site.cluster.running('broker').filter(({ mode }) => mode === 'dledger');
-    const targets = members
-      .map(({ prepared }) => prepared.target)
-      .filter((target) => inheritedRelease(target) !== null);
-    return dledgerCrashIssues.find((id) => targets.some((target) => hasKnownIssue(target, id)));
+    const isAffected = ({ prepared: { target, config } }: ClusterServer, issue: KnownIssue) => {
+      const release = inheritedRelease(target);
+      const isInMode = modesOf(config).some((mode) => issue.hits.modes.includes(mode));
+      return isInMode && release !== null && releaseMayHaveIssue(release, issue);
+    };
+    const brokers = this.#steps.site.cluster.running('broker');
+    const ofCrashes = knownIssues().filter(({ trigger }) => trigger === crashTrigger);
+    return ofCrashes.find((issue) => brokers.some((broker) => isAffected(broker, issue)))?.id;
   }
 
   /** Checks that the listed masters serve every message that has been acknowledged so far. */

@@ -6,6 +6,7 @@ import type { Change, Walk } from './walks.ts';
 /** What a cluster does in a state, from best to worst. The last three are harmful. */
 export const stateOutcomes = [
   'safe',
+  'fails over, but a crash can lose data',
   'works, but only one group can fail over',
   'works, but cannot fail over',
   'works, but does not replicate',

@@ -81,7 +81,8 @@ test('a state without a way back fails the matrix, and the states that it kept f
 
 test('a state in which a known loss kept the walk from killing a broker is not shown as safe', () => {
   const walk = walked('pass');
-  const states = walk.states.map((state) => Object.assign(state, { observed: 'safe', avoided: 'some-issue' }));
+  const notKilled = { observed: 'fails over, but a crash can lose data', avoided: 'some-issue' };
+  const states = walk.states.map((state) => Object.assign(state, notKilled));
   assert.deepEqual(safeRoute({ ...walk, states }), []);
   assert.match(
     rolloutText(matrixWith(walk).lineUps),

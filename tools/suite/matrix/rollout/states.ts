@@ -60,10 +60,8 @@ export function safeRoute({ states }: MatrixWalk): MatrixState[] {
   return route;
 }
 
-export function observedStateText({ observed, avoided }: MatrixState): string {
-  return observed === 'safe' && avoided !== undefined
-    ? 'fails over, but a crash can lose data'
-    : (observed ?? 'not reached');
+export function observedStateText({ observed }: MatrixState): string {
+  return observed ?? 'not reached';
 }
 
 export function wayBackText({ changes, observed, wayBack }: MatrixState): string {
