@@ -77,7 +77,7 @@ export function planScenarios<Scenario extends DefinedScenario>(
   );
   const chosen = shard === null ? timed : scenariosOfShard(timed, durations, shard);
   return [
-    ...chosen.filter((scenario) => !isMostlyWaitingScenario(scenario)),
+    ...longestFirst(chosen.filter((scenario) => !isMostlyWaitingScenario(scenario))),
     ...longestFirst(chosen.filter(isMostlyWaitingScenario)),
   ];
 }
