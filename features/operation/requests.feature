@@ -55,6 +55,18 @@ Feature: What a master answers to an operator's requests at the edge of their ru
         | UPDATE_AND_CREATE_TOPIC | SUCCESS | | |
         | GET_TOPIC_CONFIG        | SUCCESS | | readQueueNums: 2 |
 
+    @id:requests-about-statistics
+    Scenario: a master counts the messages of a topic, and forgets that count with the topic
+      Then the master answers these requests
+        | request                 | code    | with | response |
+        | every request           |         | topic: Edge, defaultTopic: TBW102, readQueueNums: 1, writeQueueNums: 1, perm: 6, topicFilterType: SINGLE_TAG, statsName: TOPIC_PUT_NUMS, statsKey: Edge | |
+        | UPDATE_AND_CREATE_TOPIC | SUCCESS | | |
+        | VIEW_BROKER_STATS_DATA  | refused | | |
+        | SEND_MESSAGE            | SUCCESS | producerGroup: edge, defaultTopicQueueNums: 1, queueId: 0, sysFlag: 0, bornTimestamp: 1, flag: 0, properties: '', reconsumeTimes: 0, body: first | queueOffset: 0 |
+        | VIEW_BROKER_STATS_DATA  | SUCCESS | | statsMinute: {} |
+        | DELETE_TOPIC_IN_BROKER  | SUCCESS | | |
+        | VIEW_BROKER_STATS_DATA  | refused | | |
+
   Rule: A consumer group has the defaults for what an operator leaves out
 
     @id:requests-about-groups

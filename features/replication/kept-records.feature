@@ -115,3 +115,19 @@ Feature: State that a failover or restart must keep
       Then another replica becomes master and accepts writes
       And every running replica has that cold-data limit
       And no acknowledged message is lost
+
+  Rule: A broker keeps a large table as it keeps a small one
+
+    @id:many-topics-survive-kill
+    Scenario: 300 topics survive when every replica is killed
+      Given a group under one controller, with traffic
+      When 300 topics are created
+      Then the slave has all of those topics
+      When topics and consumer groups are created
+      Then every replica has these topics and consumer groups
+      When every replica is killed
+      And every replica comes back
+      And the group is online
+      Then every replica has all of those topics
+      And every replica has these topics and consumer groups
+      And no acknowledged message is lost

@@ -69,3 +69,17 @@ Feature: Replication to an empty slave
       And the large messages stop
       When the new broker starts
       Then the new broker has a log that begins at the first file of the master's log
+
+  Rule: With fixed roles an empty slave starts at the last file of the master's log
+
+    @id:fixed-slave-starts-at-last-file
+    Scenario: a slave with a fixed role that has lost its data copies only the last file
+      Given brokers with the settings
+        | mappedFileSizeCommitLog | 1048576 |
+      And an ASYNC_MASTER with a slave, new brokers, with traffic
+      And producers that send large messages as fast as they can
+      And the master writes 2048 KiB
+      And the large messages stop
+      And producers stop
+      When a slave restarts without its data
+      Then the slave has a log that begins at the last file of the master's log

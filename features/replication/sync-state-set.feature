@@ -177,6 +177,18 @@ Feature: Members of the SyncStateSet
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
+    @id:sends-during-unanswered-proposal
+    Scenario: a master acknowledges sends while it misses the response to a larger SyncStateSet
+      Given brokers that wait for every in-sync replica
+      And brokers with the settings
+        | controllerHeartBeatTimeoutMills | 600000 |
+      And a group under one controller, with traffic
+      And a slave is killed
+      And the slave leaves the SyncStateSet
+      When the slave comes back while the master receives nothing from the controllers
+      Then sends are acknowledged
+      And no acknowledged message is lost
+
   @CTL-REG-12
   Rule: The master discards connections to its HA port that close without a handshake
 

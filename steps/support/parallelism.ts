@@ -3,11 +3,9 @@ import type { Pickle } from '@cucumber/messages';
 import { isMostlyWaitingScenario } from '../../tools/lab/settings/waiting.ts';
 import { runSettings } from './settings.ts';
 
-/** Beside another cluster on two cores, the JVMs of a large one stall for so long that their routes expire. */
-const placesOfLargeCluster = 3;
-
 function placesOf(pickle: Pickle): number {
-  if (pickle.tags.some(({ name }) => name === '@large')) return placesOfLargeCluster;
+  const tag = pickle.tags.find(({ name }) => /^@places:\d+$/.test(name));
+  if (tag !== undefined) return Number(tag.name.split(':')[1]);
   return isMostlyWaitingScenario(pickle) ? 0 : 1;
 }
 

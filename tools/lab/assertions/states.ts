@@ -290,7 +290,6 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   ),
   "has a log that begins at the last file of the master's log": ofEach(
     (trial, server) => assertLogBeginsAt(trial, server, 'last'),
-    elected,
     ofSlaves,
     copies,
     after(disturbance),

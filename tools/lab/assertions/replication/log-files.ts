@@ -38,10 +38,10 @@ export async function assertLogBeginsAt(trial: Trial, server: PlannedServer, fil
   const master = await fetchLogOffsetRangeWithRetry(trial, await trial.master());
   const { mappedFileSizeCommitLog } = trial.cluster.configOf(server);
   const fileStart = (offset: number) => offset - (offset % Number(mappedFileSizeCommitLog));
+  // With fixed roles, nothing has noted the earlier end of the master's log, so the scenario must stop its producers.
+  const endBefore = () => (trial.isElected ? trial.with(ControllerRecordCheck).masterBefore : master).maxOffset;
   const [least, most] =
-    file === 'first'
-      ? [master.minOffset, master.minOffset]
-      : [fileStart(trial.with(ControllerRecordCheck).masterBefore.maxOffset), fileStart(master.maxOffset)];
+    file === 'first' ? [master.minOffset, master.minOffset] : [fileStart(endBefore()), fileStart(master.maxOffset)];
   const text = `the log of ${server.name} begins at ${minOffset}, the ${file} file of the master at ${least} to ${most}`;
   trial.observe('begins', minOffset, text);
   if (minOffset < least || minOffset > most) throw new ConditionFailure(text);
