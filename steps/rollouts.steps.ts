@@ -16,11 +16,9 @@ const startsRollout = traits(
   (name: string) => ({ plan: groupMovePlan, ...requireWordAmong(name, walkNames) }),
   declares({ gives: [rollout] }),
 );
-/** Messages per second of each producer. A walk restarts a JVM every few seconds, and needs the processors for that. */
-const rate = 12;
 const walkers = new WeakMap<SwitchlabWorld, Walker>();
 
-for (const [release, side] of [
+for (const [release, from] of [
   ['old release', 'old'],
   ['guest', 'guest'],
 ] as const)
@@ -31,8 +29,7 @@ for (const [release, side] of [
       const walk = walkNamed(name);
       const plan = planOfChanges(walk, [], walk.changes);
       this.set('broker', walk.brokerSettings);
-      const from = (await preparedTargets())[side]!;
-      await this.startUpgrade({ plan, shape: walk.shape, from, rate }, demonstratesHarm(plan));
+      await this.startUpgrade(plan, walk.shape, demonstratesHarm(plan), (await preparedTargets())[from]!);
       walkers.set(this, new Walker(this.upgrade, walk, this.seed));
     },
   );

@@ -30,7 +30,7 @@ Given(
   traits((_shape: SiteShape, _from: string | null, plan: string) => ({ plan })),
   async function (this: SwitchlabWorld, shape: SiteShape, from: string | null, plan: string, harm: boolean) {
     const origin = from === null ? undefined : withLabDefect(parseTargets(from).new, runSettings.labDefect);
-    await this.startUpgrade({ plan, shape, from: origin }, harm);
+    await this.startUpgrade(plan, shape, harm, origin);
   },
 );
 

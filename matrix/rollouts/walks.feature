@@ -13,13 +13,9 @@ Feature: The states of a rollout
       Then every state is as expected, and has a way back unless it loses data
       And no message is lost outside a state that is expected to lose data
 
-      @places:2
-      Examples:
-        | walk               | id                 |
-        | to-controller-mode | to-controller-mode |
-
       Examples:
         | walk                  | id                    |
+        | to-controller-mode    | to-controller-mode    |
         | dledger               | dledger               |
         | synchronous-pair      | synchronous-pair      |
         | asynchronous-pair     | asynchronous-pair     |
@@ -34,21 +30,17 @@ Feature: The states of a rollout
       Then every state is as expected, and has a way back unless it loses data
       And no message is lost outside a state that is expected to lose data
 
-      @places:3
-      Examples:
-        | walk                   | id                     |
-        | within-controller-mode | within-controller-mode |
-        | to-controller-mode     | to-controller-mode     |
-
-      @places:2
-      Examples:
-        | walk    | id      |
-        | dledger | dledger |
-
       Examples:
         | walk                  | id                    |
+        | dledger               | dledger               |
         | synchronous-pair      | synchronous-pair      |
         | asynchronous-pair     | asynchronous-pair     |
         | master-switched-first | master-switched-first |
         | slave-switched-first  | slave-switched-first  |
         | no-controller         | no-controller         |
+
+      @alone
+      Examples:
+        | walk                   | id                     |
+        | within-controller-mode | within-controller-mode |
+        | to-controller-mode     | to-controller-mode     |

@@ -3,13 +3,11 @@ import type { Pickle } from '@cucumber/messages';
 import { isMostlyWaitingScenario } from '../../tools/lab/settings/waiting.ts';
 import { runSettings } from './settings.ts';
 
-function placesOf(pickle: Pickle): number {
-  const tag = pickle.tags.find(({ name }) => /^@places:\d+$/.test(name));
-  if (tag !== undefined) return Number(tag.name.split(':')[1]);
-  return isMostlyWaitingScenario(pickle) ? 0 : 1;
-}
+const runsAlone = ({ tags }: Pickle) => tags.some(({ name }) => name === '@alone');
 
+// Cucumber never again offers a scenario to a worker that was refused one. So no file begins with an `@alone` scenario.
 setParallelCanAssign((next, running) => {
-  const taken = running.reduce((sum, pickle) => sum + placesOf(pickle), 0);
-  return taken === 0 || placesOf(next) === 0 || taken + placesOf(next) <= runSettings.computing;
+  if ([next, ...running].some(runsAlone)) return running.length === 0;
+  const computing = running.filter((pickle) => !isMostlyWaitingScenario(pickle));
+  return isMostlyWaitingScenario(next) || computing.length < runSettings.computing;
 });

@@ -43,8 +43,6 @@ export interface PlanStepsOptions extends Omit<ClusterOptions, 'targets' | 'held
   readonly provokes?: boolean;
   /** Also runs the steps that avoid a known issue, as a rehearsal does. */
   readonly keepsWorkarounds?: boolean;
-  /** Messages per second of each ordinary producer. Default: 40. */
-  readonly rate?: number;
 }
 
 /** The actions and assertions of upgrade scenarios, with what they share. */
@@ -90,7 +88,7 @@ export class PlanSteps implements AsyncDisposable {
     const config = { broker: { ...transactionSettingsFor(targets.new), ...options.config?.broker } };
     const wanted = { plan, shape, from, to: targets.new, cluster: { ...options, config } };
     const { site, cluster } = await prepareClusterSite(wanted);
-    const upgrade = { rate: 40, ...options, site, plan, showTheLoss, onEvent: noteIn(observe) };
+    const upgrade = { ...options, site, plan, rate: 40, showTheLoss, onEvent: noteIn(observe) };
     return {
       cluster,
       profile,
