@@ -97,7 +97,7 @@ jobs:
   matrix:
     name: matrix ${{ matrix.shard }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:

@@ -78,7 +78,7 @@ Feature: Replication to an empty slave
         | mappedFileSizeCommitLog | 1048576 |
       And an ASYNC_MASTER with a slave, new brokers, with traffic
       And producers that send large messages as fast as they can
-      And the master writes 2048 KiB
+      And the scenario waits until 100 more messages are acknowledged
       And the large messages stop
       And producers stop
       When a slave restarts without its data

@@ -105,6 +105,26 @@ test('merging takes each cell, and its reference result, from the shard that ran
   assert.deepEqual([merged.shard, merged.durationMs, merged.budget], [null, 2000, { seconds: 20, uncovered: ['y'] }]);
 });
 
+test('merging takes each walk from the shard that ran it', () => {
+  const withWalks = (index: number): Matrix => {
+    const shard = shardOf(index);
+    const [first, second] = shard.lineUps[0]!.cells;
+    const walks = [
+      { ...first!, walk: 'first', title: 'First', states: [] },
+      { ...second!, walk: 'second', title: 'Second', states: [] },
+    ];
+    return { ...shard, lineUps: [{ ...shard.lineUps[0]!, walks }] };
+  };
+  const merged = mergeMatrices([withWalks(2), withWalks(1)].map(at), 'whole');
+  assert.deepEqual(
+    merged.lineUps[0]!.walks!.map(({ walk, verdict, source }) => [walk, verdict, source]),
+    [
+      ['first', 'pass', 'played'],
+      ['second', 'pass', 'played'],
+    ],
+  );
+});
+
 test('merging fails if a cell is in no shard or in two, or if the shards ran different sources', () => {
   const withAll = (source: 'other shard' | 'played', index: number): Matrix => {
     const shard = shardOf(index);

@@ -46,9 +46,10 @@ const published = Object.entries(publishedRollouts()).flatMap(([pair, results]) 
   }),
 );
 
-test('every state that a rollout from 4.x passes through has a published result', () => {
-  const states = walks.filter(({ roles }) => roles !== 'elected').flatMap(statesOf);
-  assert.equal(published.filter(({ from }) => from === '4.9.7').length, states.length);
+test('every state that a rollout from 4.9.7 or 5.3.3 passes through has a published result', () => {
+  const countFrom = (release) => published.filter(({ from }) => from === release).length;
+  assert.equal(countFrom('4.9.7'), walks.filter(({ roles }) => roles !== 'elected').flatMap(statesOf).length);
+  assert.equal(countFrom('5.3.3'), walks.flatMap(statesOf).length);
 });
 
 test('a plan is warned of a state, with the command that shows it, exactly if that state was harmful', async () => {
