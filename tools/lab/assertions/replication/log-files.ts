@@ -22,6 +22,13 @@ export function mayLackLogStart({ fileReservedTime, syncFromLastFile }: Settings
   return String(fileReservedTime) === '0' || isSettingTrue(syncFromLastFile);
 }
 
+/** With fixed roles, an empty slave always begins at its master's last file. */
+export async function hasCopiedOnlyLastFile(trial: Trial): Promise<boolean> {
+  const emptied = trial.mode === 'fixed' ? trial.replicas.filter(({ isWiped }) => isWiped) : [];
+  const logs = await Promise.all(emptied.map((server) => fetchLogOffsetRangeWithRetry(trial, server)));
+  return logs.some(({ minOffset }) => minOffset > 0);
+}
+
 /** Asserts that a new replica's log starts at the master's first file, or at a file that was the master's last. */
 export async function assertLogBeginsAt(trial: Trial, server: PlannedServer, file: 'first' | 'last'): Promise<void> {
   const hasLog = ({ maxOffset }: LogEnds) => maxOffset > 0;

@@ -17,7 +17,7 @@ import { WorkloadCheck } from '../messages/workload-check.ts';
 import { awaitGroupOnline } from '../roles/group.ts';
 import { judgeReplicas, type SlaveReading, type ReplicasReading } from '../../judge/replicas.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
-import { mayLackLogStart } from './log-files.ts';
+import { hasCopiedOnlyLastFile, mayLackLogStart } from './log-files.ts';
 import { fetchGroupState } from '../../cluster/group-state.ts';
 import type { EpochLists } from '../../judge/invariants/epochs.ts';
 import type { ClusterServer } from '../../cluster/cluster-server.ts';
@@ -100,6 +100,7 @@ async function obstacleToComparing(group: Trial): Promise<string | null> {
   if (!isFaultFree(group)) return 'a fault lasts';
   const { missing, syncStateSet, master, slaves } = await fetchGroupState(group.observer, group.group);
   if (missing.length > 0 || master === null) return 'the group is not complete';
+  if (await hasCopiedOnlyLastFile(group)) return 'an emptied slave has copied only the last file';
   const members = group.mode === 'elected' ? (syncStateSet ?? []) : [master, ...slaves];
   if (members.length < 2) return 'the master has no slave that is in sync';
   const hasFiles = (member: string) =>
