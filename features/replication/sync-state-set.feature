@@ -178,15 +178,16 @@ Feature: Members of the SyncStateSet
       And no acknowledged message is lost
 
     @id:sends-during-unanswered-proposal
-    Scenario: a master acknowledges sends while it misses the response to a larger SyncStateSet
+    Scenario: a master acknowledges sends before it has applied the response to a larger SyncStateSet
       Given brokers that wait for every in-sync replica
-      And brokers with the settings
-        | controllerHeartBeatTimeoutMills | 600000 |
       And a group under one controller, with traffic
       And a slave is killed
       And the slave leaves the SyncStateSet
-      When the slave comes back while the master receives nothing from the controllers
+      And from now on the master is held before it applies a new SyncStateSet
+      When the slave comes back
+      And that failpoint is reached
       Then sends are acknowledged
+      And the master stays master
       And no acknowledged message is lost
 
   @CTL-REG-12
