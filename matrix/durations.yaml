@@ -4,59 +4,122 @@
 compressed:
   acl-brokers-without-account: 28
   acl-files-groups-survive: 31.8
+  acl-fixed-slave-without-account: 71.7
   acl-groups-survive: 14.4
   acl-offsets-survive: 24.5
   acl-topics-survive: 11.7
   acl-user-survives: 31.4
   active-broker-metric: 2
+  all-ack-after-events: 9.5
+  all-ack-every-write: 7
   all-ack-ignores-in-sync-replicas: 9.9
+  all-ack-ignores-in-sync-replicas-among-three: 3.5
   all-ack-stall-time/3000: 11.7
   all-ack-stall-time/800: 9.5
   all-ack-waits-for-slave: 7.3
   all-ack-withholds-delivery: 11
+  all-servers-restart/killed-timers: 9.2
+  all-servers-restart/killed-writes: 9.3
+  all-servers-restart/terminated-timers: 9.5
+  all-servers-restart/terminated-writes: 8
+  backlogged-slave-leaves-set: 18.7
+  batch-sent-to-copied-topic: 3
+  batch-sent-to-new-topic: 2.9
   both-replicas-lose-power: 20.6
   bridge-partition: 12
+  broker-returns-with-two-controllers: 19.9
   candidate-votes-once: 11.8
+  check-period-default: 17.3
+  check-period/after-events: 17.8
+  check-period/new: 13
+  check-period/switched: 39.9
   classic-ignores-controller: 1.3
+  classic-replicates-without-failover: 8.3
+  client-metadata-after-failover: 6.2
+  cold-data-limit-on-every-replica: 8.4
+  cold-data-limit-survives-failover: 7.1
   concurrent-registration: 10.7
+  consumer-of-expired-queue: 45.3
+  controller-address-after-events: 6.6
   controller-as-namesrv: 3.8
+  controller-as-namesrv-after-failover: 7.8
   controller-by-host-name: 11.2
   controller-default/controllerType: 2.1
   controller-default/enableElectUncleanMaster: 1.9
   controller-default/notifyBrokerRoleChanged: 2.1
+  controller-duplicate-self-id: 3
+  controller-faults: 53.2
   controller-lacks-peer: 12.7
   controller-live-setting: 6.9
   controller-lookup-fails: 16.2
   controller-loses-data: 8.5
+  controller-mode-after-restart: 2
   controller-other-group: 24.2
+  controller-setting-survives-restart: 12.3
   controller-starts-last: 5.3
+  controller-starts-much-later: 48.6
+  controller-store-path/embedded: 5.1
+  controller-store-path/standalone: 5
   controller-unknown-self-id: 3.4
   controllers-cut-from-master: 18.8
+  controllers-form-group-after-restart: 5.1
   controllers-form-group/new-namesrv-three-standalone: 6.1
   controllers-form-group/three-new-namesrvs-embedded: 6.8
   controllers-restart/controller: 4.3
   controllers-restart/three-controllers: 6.5
+  crashed-master-restarts-twice: 14.1
+  crashed-slave-has-not-caught-up: 32.8
+  crashed-slave-returns-first: 9.6
   default-settings-loss: 13
+  default-waits-for-no-slave: 2.6
   delay-level-out-of-range: 7.6
+  delayed-due-while-replication-stalls: 23.4
+  deleted-topic-after-crash: 5.6
+  deleted-topic-after-failover: 8
+  deleted-topic-after-restart: 8.6
+  deleted-topic-while-slave-is-down: 7.7
+  direct-kinds-after-failover: 12.7
   disconnected-master-acknowledges-nothing: 17.8
+  disconnected-master-elected-again: 8.5
+  dispatcher-out-of-memory: 8.4
   dledger-beside: 7.4
+  dledger-crash-hides-messages: 13.5
+  dledger-crash-of-old-broker: 11.1
+  dledger-crash-with-recheck: 26.4
   dledger-emptied: 16.8
+  dledger-emptied-keeps-metadata: 44.3
   dledger-failover: 15.2
+  dledger-follower-log-unread: 8.8
   dledger-in-place-forced: 6.7
   dledger-in-place-refused: 7.9
+  dledger-log-unread: 8.2
   dledger-lone-restart: 13.2
   dledger-no-majority: 8.1
+  dledger-reports-backlog: 22.2
   dledger-rolling-upgrade: 14.5
+  dledger-store-pool-slave-leads: 25.6
+  dledger-uncommitted-at-crash: 11.3
   dledger-with-its-data: 7.9
   duplicate-key-in-file: 3.9
+  elected-slave-loses-power: 10.3
   election-survives-leader: 7.8
   embedded-controller: 4.5
+  embedded-controller-replaces-master: 2.2
   embedded-controller-routes: 20.4
   embedded-controllers-and-plain-namesrv: 17.9
+  embedded-leader-alone: 12
+  emptied-slave-beside-late-learner: 37.8
+  emptied-slave-syncs-from-last-file: 17.2
   empty-controller-address: 4.7
+  empty-epoch-loss: 31.9
   empty-log-file: 2.6
   empty-queue-file: 11.1
+  epoch-file: 25.2
+  epoch-file-after-events: 12.8
+  epoch-file-default: 5.4
   epochs-survive-restart: 9.1
+  every-controller-address: 4.3
+  expired-queue-on-new-replica: 48.1
   failover-after-controller-loss/following-controller: 10.7
   failover-after-controller-loss/leading-controller: 9.2
   failover-after-controller-returns: 9
@@ -64,43 +127,61 @@ compressed:
   failover-after-namesrvs-return: 12.4
   first-delayed-message: 7.5
   five-failovers: 6.8
+  fixed-auto-in-sync-of-three: 6.8
   fixed-auto-in-sync/false: 11
   fixed-auto-in-sync/true-1: 8
   fixed-auto-in-sync/true-2: 10.8
+  fixed-in-sync-of-three/2: 4.1
+  fixed-in-sync-of-three/3: 5.5
   fixed-master-loses-slave/async-master: 10.8
   fixed-master-loses-slave/sync-master-1: 9.6
   fixed-master-loses-slave/sync-master-2: 10.6
   fixed-max-gap/268435456: 9.4
   fixed-max-gap/4096: 13.3
   fixed-read-from-slave: 7
+  fixed-slave-copies-offsets: 17
   fixed-slave-serves/new-async-master: 2.2
   fixed-slave-serves/new-sync-master: 7
   fixed-slave-serves/old-async-master: 7.9
   fixed-slave-serves/old-sync-master: 5.2
+  fixed-slave-starts-at-last-file: 5.2
+  flush-never-completes: 22.3
   follower-refuses-set-change: 5.7
+  former-leader-log-conflicts: 21.1
+  former-slave-elected: 20.2
   full-disk: 16.5
   group-out-of-service: 23.5
   ha-connection-threads: 2.4
   ha-connections-without-handshake: 4.3
   ha-port-probes: 2.4
+  half-open-connections: 25.3
   half-written-message: 4.4
   hindered-master-replaced/slow-disk: 18.4
   hindered-master-replaced/slow-network: 20.1
   id-after-restart: 3.8
+  id-and-role-from-controller: 2.6
   id-of-moved-master: 10
   id-of-moved-slave: 9.8
   id-requested-twice: 7.4
   identity-files-lost: 9.8
   idle-failovers: 7.9
+  idle-paused-master-steps-down: 8.2
   idle-set-stable: 7
   ids-after-failover: 6.5
+  in-sync-replicas-after-events: 9.6
+  in-sync-replicas-all-three: 4.4
+  in-sync-replicas-every-write: 6.7
   in-sync-replicas-majority: 8.2
+  in-sync-replicas-three: 6.5
   in-sync-replicas-time-out/false: 10.9
   in-sync-replicas-time-out/true: 11.8
+  in-sync-slave-loses-disk: 14
+  in-sync-slave-loses-messages: 5.8
   isolated-leader-steps-down: 12.7
   java-client-old-brokers: 13
   jittery-replication: 13.8
   killed-after-truncation: 11.6
+  killed-before-queues-are-rewritten: 21.9
   killed-before-set-grows: 13.3
   killed-between-truncation-and-copy: 11.8
   killed-during-registration/id-assigned: 7.1
@@ -113,16 +194,29 @@ compressed:
   killed-slave-no-election: 10.4
   killed-slave-rejoins: 4.2
   killed-twice-without-slave: 9.7
+  lag-limit-default: 21.6
+  lag-limit/after-events: 23.6
+  lag-limit/new: 11.5
   lagging-slave-not-elected: 10.9
+  lagging-slave-not-elected-after-events: 17.1
   large-version-counter: 3.9
+  last-controller-restarts: 19.3
   last-replica-accepts/false: 8.6
   last-replica-accepts/true: 3.6
+  late-proposal: 11
+  latest-log-length-counts: 18.6
+  leader-alone: 12
   leader-clock-jumps: 10
   leader-cut-from-follower: 15.1
   leader-killed: 7.4
   leader-killed-in-election: 10.6
+  leader-period-default: 23
+  leader-period/after-events: 8.1
+  leader-period/new: 8.3
   learner-acknowledges: 2.3
+  learner-after-events: 19.2
   learner-copies-epochs: 5.3
+  learner-default: 3.5
   learner-handshake: 5.6
   learner-has-same-log: 1.4
   learner-not-elected: 8.6
@@ -131,38 +225,60 @@ compressed:
   learner-registers-first: 11.2
   light-queue-offset: 2.5
   live-setting-survives-restart: 5
+  lone-master-loses-power: 6.9
   lone-master-moves: 3.9
   longer-log-beats-priority: 20.8
   longest-log-elected: 2.8
+  many-topics-survive-kill: 11.9
   master-and-controller-lose-power: 29.6
   master-and-leader-killed: 11.4
   master-and-slave-cut-from-controllers: 15.4
   master-clock-jumps: 7.8
   master-cut-from-controllers: 17.3
+  master-faults: 47.7
   master-killed-as-slave-joins: 7.6
+  master-loses-disk: 19.1
+  master-moves-unnoticed: 5.8
   master-reelected: 10.4
   master-replaced/disconnected: 18.7
   master-replaced/killed: 8.6
   master-replaced/paused: 10.9
   master-replaced/terminated: 20.1
+  master-restarts-without-controller: 12.4
+  master-resumes-later-epoch: 16
+  master-resumes-with-shorter-log: 17.3
   master-returns-while-sends-wait: 6.9
   member-killed-while-master-cut-off: 4.1
+  min-in-sync-after-events: 7.4
+  min-in-sync-all-three: 2.8
   min-in-sync-at-start: 7.2
+  min-in-sync-default: 3.9
+  min-in-sync-every-write: 7.9
   min-in-sync-ignores-learner: 7.9
   min-in-sync-of-three/1: 12.1
   min-in-sync-of-three/2: 5.4
   min-in-sync-refuses: 9.6
+  min-in-sync-three: 4.8
   mqadmin-after-failover: 24.6
   namesrv-default: 2.2
   namesrv-embeds-controller: 2.6
+  namesrv-faults: 50.6
+  namesrv-restarts-without-controller: 29.6
   namesrv-starts-last: 13.8
+  namesrv-with-switch-off: 5.6
+  namesrv-without-switch: 6.6
   namesrvs-lose-data: 20.5
+  new-log-disk: 29.7
+  new-log-disk-after-failover: 35.5
   new-topics-after-failover: 5.9
   next-broker-id: 6.9
   next-leader-knows-replicas: 7.2
   no-role-refuses-sends: 4.4
+  notifications-after-events: 8.6
   notifications-lost: 17.5
   notifications-off: 14.8
+  notifications-off-after-events: 13.3
+  notifications-off-slow-polling: 10.7
   notifications-sent: 6.1
   offset-reset-survives-failover: 5.2
   offsets-survive-failover: 21.8
@@ -182,6 +298,8 @@ compressed:
   operator-stops-and-resumes/broker-permission: 4.3
   operator-stops-and-resumes/makes-topic-read-only: 3.5
   operator-stops-and-resumes/min-in-sync-replicas: 2.9
+  other-group-survives-failover: 30.7
+  other-group-survives-loss: 16.6
   out-of-sync-not-elected: 26.3
   oversized-message: 8.5
   paused-master-resumes: 16
@@ -192,12 +310,18 @@ compressed:
   pending-after-truncation/restarts: 29
   pending-master-hangs: 31.2
   pending-repeated-requests: 38.9
+  pending-reset-survives-failover: 10.4
   pending-slave-hangs: 44.6
+  pop-due-before-store-opens: 22.9
   pop-failover/killed: 18.9
   pop-failover/terminated: 19.3
+  pop-taken-while-replication-stalls: 31.7
   pop-unacknowledged-redelivered: 18.9
+  power-loss-after-new-log-file: 61
+  power-loss-after-new-queue-file: 16.6
   power-loss-after-stall: 5.2
   power-loss-async-flush: 6.7
+  power-loss-postponed-sync-flush: 12.6
   power-loss-sync-flush: 12.4
   priority-election-live/second: 7.5
   priority-election-live/third: 7.1
@@ -206,11 +330,42 @@ compressed:
   proxy-failover/killed: 21.6
   proxy-failover/paused: 30
   proxy-restarted: 18.9
+  queue-lock-survives-failover: 7.1
+  queue-lock-with-old-namesrv: 5.5
+  quiet-queue-after-truncation: 36.7
+  read-only-disk: 15
+  read-permission-survives-failover: 6.9
+  read-permission-survives-restart: 4.7
+  recreated-topic-after-failover: 8
+  recreated-topic-deleted-everywhere: 8.4
+  recreated-topic-slave-away: 8
+  reelected-while-replicating: 6.7
+  registration-of-changes: 61
   removed-id-not-reused: 7.8
+  replaced-master-steps-down: 6.4
   replaced-master-terminated: 7.4
+  replaced-while-checking-transactions: 19.1
+  replaced-while-locking: 45.7
+  replaced-while-storing: 10.9
+  replies-after-reconnect: 21.3
+  request-mode-survives-failover: 6.3
+  requests-about-elections: 1.4
+  requests-about-groups: 1
+  requests-about-ids: 1.2
+  requests-about-offsets: 1.3
+  requests-about-settings: 3.5
+  requests-about-statistics: 0.9
+  requests-about-system-topics: 1.1
+  requests-about-topics: 1.2
+  requests-to-old-broker: 17.2
+  restart-without-controller: 6.3
   retries-failover/killed: 7.8
   retries-failover/terminated: 7.5
+  returning-slave-elected: 13.6
   ring-partition: 22.2
+  role-period-default: 12.6
+  role-period/after-events: 9.9
+  role-period/new: 9.9
   rollback-after-step/10: 5.4
   rollback-after-step/11: 6.6
   rollback-after-step/3: 3.6
@@ -236,13 +391,16 @@ compressed:
   rollout/slave-switched-first: 37.5
   rollout/synchronous-pair: 21.2
   rollout/to-controller-mode: 137.6
+  routes-after-long-minority: 38.4
   routes-from-last-namesrv: 23.2
   running-id-not-removed: 6.1
   scan-interval/300: 19
   scan-interval/3000: 9.1
   second-master-killed-early: 10.5
   second-slave-lost-during-shrink: 15.5
+  sends-during-unanswered-proposal: 25.1
   sends-ignore-learner: 9.9
+  sent-back-while-replication-stalls: 11.8
   server-default/broker-allAckInSyncStateSet: 1.4
   server-default/broker-asyncLearner: 1.2
   server-default/broker-checkSyncStateSetPeriod: 1.4
@@ -257,27 +415,50 @@ compressed:
   server-default/broker-syncFromLastFile: 1.2
   set-changed-behind-master: 5.8
   set-growth-response-lost: 21.6
+  set-requests-at-the-edge: 11
   set-shrink-sender/master: 2.5
   set-shrink-sender/master-older-epoch: 2.8
   set-shrink-sender/master-older-set: 2.8
   set-shrink-sender/slave: 1.2
+  shortened-slave-beside-late-learner: 29
   single-controller-failover: 5.4
+  single-controller-second-failover: 7.8
+  slave-behind-resumed-master: 15.9
   slave-elected-over-learner: 18.1
+  slave-far-behind: 12.5
+  slave-faults: 84.8
+  slave-first-after-power-loss: 44.6
   slave-gap/1: 9.3
   slave-gap/268435456: 3.6
+  slave-killed-after-reconnecting: 20.8
+  slave-killed-before-append: 14.1
   slave-killed-without-controller: 4.1
+  slave-loses-disk: 16
+  slave-loses-messages: 9.4
+  slave-outlives-master-and-controller: 15.3
   slave-pause-limit/10000: 5.2
   slave-pause-limit/300: 3.3
+  slave-restarts-under-workload: 13.9
+  slave-restarts-without-controller: 18.3
   slave-returns-during-partition: 26.5
+  slave-stopped-mid-message: 15.6
   slave-topics-during-copy: 3
+  slave-with-empty-epoch-file: 5.3
+  slave-with-foreign-epoch: 19.8
   slave-with-many-files-elected: 17.9
   slaves-catch-up-without-controller: 27.7
   slaves-keep-topics: 7
   sliced-election: 11.8
   sliced-traffic: 12.3
   slow-master-replaced: 4.9
+  slow-slave-leaves-set: 14.4
   slow-store-load: 29.1
   slow-third-replica: 4.5
+  stalled-connections: 22.9
+  stalled-disk: 10.7
+  standalone-controller-starts: 5.4
+  static-topic-on-every-replica: 9
+  static-topic-survives-failover: 5.9
   stock-client-failover/go-killed: 44.4
   stock-client-failover/go-paused: 44.1
   stock-client-failover/java-4.9.7-killed: 14.4
@@ -285,10 +466,18 @@ compressed:
   stock-client-failover/java-5.3.3-killed: 24.3
   stock-client-failover/java-5.3.3-paused: 56.3
   stock-client-filters: 9.8
+  stopped-while-retrying-timers: 31.4
   store-pool-failover: 7
   store-pool-fixed-role: 9.2
+  store-pool-slave-promoted: 2.8
+  stranger-at-master-address: 41.9
+  survivors-restart-without-namesrv: 36.3
+  survivors-restart-without-one-controller: 10.8
   sync-flush-power-loss: 9.5
   sync-flush-waits: 3
+  sync-from-last-file-after-events: 24.6
+  sync-from-last-file-default: 2.2
+  sync-from-last-file-of-slave: 2.9
   sync-from-last-file/false: 8.1
   sync-from-last-file/true: 8.1
   sync-master-ignores-setting/allAckInSyncStateSet: 5.5
@@ -313,23 +502,45 @@ compressed:
   three-masters-killed: 10.7
   three-sites-host-killed: 16.7
   three-sites-master-isolated: 22
+  timer-of-truncated-message/default: 41.6
+  timer-of-truncated-message/skipping: 38.9
+  timers-due-before-store-opens: 13.2
+  timers-due-on-full-disk/default: 26.4
+  timers-due-on-full-disk/retrying: 26.4
+  timers-due-while-replication-stalls: 13.6
   timers-failover/killed: 13.8
   timers-failover/terminated: 27.7
+  timers-retried-until-store-opens: 13.6
+  topics-after-crash-during-copy: 23.3
+  traffic-after-long-controller-outage: 59.7
+  traffic-change-before-failover/deleted-group: 7.3
+  traffic-change-before-failover/fewer-queues: 7.8
+  traffic-change-before-failover/more-queues: 7.6
+  traffic-change-before-failover/reset-offsets: 8.5
   traffic-without-controller: 7.2
   transactions-failover/killed: 15.2
   transactions-failover/terminated: 15.5
   transactions-restart: 5.9
   truncate-into-common-epoch: 11
   truncate-overlapping-epochs: 17.8
+  two-controllers-elect-leader: 3.5
   two-idle-failovers: 3.5
   two-sites-link-cut: 26.2
   two-sites-majority-lost: 37.6
   two-slaves-leave-set: 5.1
   typed-topics-after-failover: 8.7
   typed-topics-copied: 6.5
+  unanswered-proposal-slave-dies: 7.5
   unclean-election: 16.8
+  unclean-election-after-events: 21.8
   unclean-election-live: 10.7
+  unclean-master-restarts-twice: 16.6
+  unconfirmed-messages-at-clean-restart: 12.2
   unconfirmed-messages-at-restart: 5.8
+  unconfirmed-slave-elected: 10.1
+  unconfirmed-slave-restarts: 10.2
+  unconfirmed-withheld-after-crash: 6.5
+  unconfirmed-withheld-in-same-epoch: 6
   upgrade-controller-mode: 28.7
   upgrade-controllers/controllers-into-nameservers: 13.1
   upgrade-controllers/controllers-out-of-nameservers: 24.3
@@ -344,6 +555,7 @@ compressed:
   witness-site-master-lost: 27.1
   witness-site-slow-link: 12.6
   writes-forbidden: 2.9
+  writes-forbidden-with-split-registration: 15.3
 documented:
   classic-ignores-controller: 1.6
   controller-starts-last: 33
