@@ -290,6 +290,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   ),
   "has a log that begins at the last file of the master's log": ofEach(
     (trial, server) => assertLogBeginsAt(trial, server, 'last'),
+    { modes: ['elected', 'fixed'] },
     ofSlaves,
     copies,
     after(disturbance),

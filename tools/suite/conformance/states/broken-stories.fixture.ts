@@ -46,6 +46,26 @@ const damagedFiles: Story = {
   ],
 };
 
+const longFixedLog: Story = {
+  name: 'a long log that the slaves have copied whole',
+  modes: ['fixed'],
+  stages: [
+    {
+      steps: [
+        smallFiles,
+        startStep,
+        'producers that send large messages as fast as they can',
+        'the scenario waits until 100 more messages are acknowledged',
+        'the large messages stop',
+        'producers stop',
+        'a slave restarts',
+        'the group is online',
+      ],
+      ...falseOf('every slave', { "has a log that begins at the last file of the master's log": /begins at 0,/ }),
+    },
+  ],
+};
+
 const access: Story = {
   name: 'brokers with an account, and a user who may send',
   modes,
@@ -213,6 +233,7 @@ const singleController: Story = {
 
 export const brokenStories: readonly Story[] = [
   damagedFiles,
+  longFixedLog,
   access,
   noActingMaster,
   loneFixedMaster,
