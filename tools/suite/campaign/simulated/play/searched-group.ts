@@ -185,7 +185,12 @@ export class SimulatedGroupTrial implements AsyncDisposable {
     await trial.with(WorkloadCheck).start(workload?.without ?? [], (options) => new JavaWorkload(options, java));
     if (hasWholeAudit) await trial.with(Audit).begin();
     this.#comparesRecords = comparesRecords === true;
-    if (comparesRecords) await trial.with(Audit).checks.changes.begin();
+    if (comparesRecords) {
+      const { checks } = trial.with(Audit);
+      await checks.changes.begin();
+      // After a failover, the slave can be the former master, which has the records without any copy.
+      await checks.uncopiedChanges();
+    }
     // A cluster in production has long had its identity and configuration on disk.
     if (actions.some((action) => action.kind === 'fault' && action.fault === 'power-loss'))
       this.tellAll(() => ({ do: 'track-disk' }));
