@@ -13,7 +13,7 @@ export interface Visit {
   readonly observed: StateOutcome;
   /** Null for the start, and until it has been tried. */
   readonly wayBack: WayBack | null;
-  /** The known issue because of which the master was stopped cleanly, and not killed. */
+  /** The known issue that a kill would have triggered. The walk stopped the master cleanly instead. */
   readonly avoided?: string;
   /** What was seen to go wrong, in the state or on the way back. */
   readonly reasons: readonly string[];
@@ -30,7 +30,7 @@ export function visitsIn(
 
 /** There must be a way back from every state, except one that is expected to lose data. */
 export function isAsExpected({ observed, wayBack }: Visit, expected: StateOutcome): boolean {
-  // The crash is left to the known issue's own scenario, which fails.
+  // This state passed every check that was tried. The known issue's own scenario tests the crash.
   const tried = observed === 'fails over, but a crash can lose data' ? 'safe' : observed;
   return tried === expected && (wayBack === null || wayBack === 'works' || expected === 'loses data');
 }
