@@ -218,10 +218,9 @@ compressed:
   learner-copies-epochs: 5.3
   learner-default: 3.5
   learner-handshake: 5.6
-  learner-has-same-log: 1.4
+  learner-has-same-log: 11.8
   learner-not-elected: 8.6
   learner-not-elected-unclean: 7.7
-  learner-outside-set: 11.8
   learner-registers-first: 11.2
   light-queue-offset: 2.5
   live-setting-survives-restart: 5
@@ -729,10 +728,9 @@ tuned:
   learner-acknowledges: 20.6
   learner-copies-epochs: 24
   learner-handshake: 29.6
-  learner-has-same-log: 15.1
+  learner-has-same-log: 22.7
   learner-not-elected: 27.2
   learner-not-elected-unclean: 16.2
-  learner-outside-set: 22.7
   learner-registers-first: 5.2
   light-queue-offset: 41.6
   live-setting-survives-restart: 27.4

@@ -10,14 +10,6 @@ Feature: Learners (asyncLearner)
   @CTL-BRK-16 @asyncLearner
   Rule: A learner never enters the SyncStateSet and is never elected
 
-    @id:learner-outside-set
-    Scenario: a learner with the whole log stays outside the SyncStateSet
-      Given the second replica with asyncLearner=true
-      And 2 replicas under an embedded controller, with traffic
-      When the learner has caught up
-      Then the learner stays outside the SyncStateSet
-      And no acknowledged message is lost
-
     @id:learner-not-elected @gate
     Scenario: a learner does not replace the only master
       Given the second replica with asyncLearner=true
@@ -76,12 +68,13 @@ Feature: Learners (asyncLearner)
   @CTL-BRK-17 @CTL-PAR-13 @asyncLearner
   Rule: A learner replicates every message, and no send waits for it
 
-    @id:learner-has-same-log @guide
-    Scenario: a learner has the same log as the master
+    @id:learner-has-same-log @id:learner-outside-set @CTL-BRK-16 @guide
+    Scenario: a learner has the same log as the master, and stays outside the SyncStateSet
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
       When the learner has caught up
-      Then all replicas have the same epochs and the same log
+      Then the learner stays outside the SyncStateSet
+      And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
     @id:sends-ignore-learner @guide @start

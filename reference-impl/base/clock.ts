@@ -20,12 +20,17 @@ export function everyConfiguredPeriod(
   callback: () => void,
   firstMs = periodMs(),
 ): Timer {
+  let currentMs = periodMs();
   const run = () => {
-    next = clock.after(periodMs(), run);
+    if (periodMs() !== currentMs) {
+      timer.cancel();
+      currentMs = periodMs();
+      timer = clock.every(currentMs, run);
+    }
     callback();
   };
-  let next = clock.after(firstMs, run);
-  return { cancel: () => next.cancel() };
+  let timer = clock.every(currentMs, run, firstMs);
+  return { cancel: () => timer.cancel() };
 }
 
 /** Node's longest timer delay (24.8 days). It treats longer delays as 1 ms. */
@@ -35,7 +40,7 @@ const delayMaxMs = 2147483647;
  * Timers that have the same period, of at most this length, share one `setInterval`, because waking up costs more than
  * the work that they do.
  */
-const sharedPeriodMaxMs = 250;
+const sharedPeriodMaxMs = 1_000;
 const sharedIntervals = new Map<number, { readonly interval: NodeJS.Timeout; readonly callbacks: Set<() => void> }>();
 
 function joinInterval(periodMs: number, callback: () => void): Timer {

@@ -18,6 +18,7 @@ test('a failpoint follows the order file in its folder, and records that it was 
   const reached = join(folder, 'p.reached');
   mkdirSync(join(folder, 'p'));
   writeFileSync(fail, '');
+  writeFileSync(join(folder, 'p.active'), '');
   failpoint('p');
   enableFailpoints(folder);
   failpoint('other');

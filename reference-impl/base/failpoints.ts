@@ -43,8 +43,12 @@ export function failpointDefersWork(name: string): boolean {
  * to avoid the `await` that `failpointAsync` needs.
  */
 export function failpointIsActive(name: string): boolean {
-  const folder = ordersFolder;
-  return folder !== null && orders.some((order) => existsSync(path.join(folder, name, order)));
+  return ordersFolder !== null && orderAt(path.join(ordersFolder, name)) !== undefined;
+}
+
+function orderAt(point: string): string | undefined {
+  // Some failpoints are on the path of every message, so one without orders must cost a single system call.
+  return existsSync(`${point}.active`) ? orders.find((order) => existsSync(path.join(point, order))) : undefined;
 }
 
 /**
@@ -52,11 +56,10 @@ export function failpointIsActive(name: string): boolean {
  * the caller must wait, in ms.
  */
 function* waits(point: string): Generator<number> {
-  const has = (order: string) => existsSync(path.join(point, order));
-  const order = orders.find(has);
+  const order = orderAt(point);
   if (order === undefined) return;
   writeFileSync(`${point}.reached`, '');
   if (order === 'fail') throw new Error(`failpoint ${path.basename(point)}`);
   yield readNumberFile(path.join(point, 'delay'));
-  while (has('hold')) yield pollMs;
+  while (existsSync(path.join(point, 'hold'))) yield pollMs;
 }

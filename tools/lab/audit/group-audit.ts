@@ -33,6 +33,7 @@ export class GroupAudit {
   readonly #logs = new DiscardedLogDetector();
   /** The master terms in which `checkClients` has already run. */
   readonly #servedTerms = new Set<string>();
+  readonly #lostChanges = new Map<string, Promise<readonly Violation[]>>();
   #clientsObstacle: string | null = null;
   #applications = 0;
   #hasRaftLogs?: boolean;
@@ -68,8 +69,10 @@ export class GroupAudit {
     return this.#trial.hasTraffic ? this.#trial.judge(this.#trial.traffic.queueLocks) : [];
   }
 
+  /** Compares the brokers' answers with the operator's changes, unless nothing has happened since it last did. */
   lostChanges(): Promise<readonly Violation[]> {
-    return lostChanges(this.#trial, this.known);
+    const state = `${this.#trial.observer.history.length} ${this.changes.lastAnsweredMs}`;
+    return this.#lostChanges.getOrInsertComputed(state, () => lostChanges(this.#trial, this.known));
   }
 
   /** Waits until the slaves answer as their master does, and returns what still differs. */

@@ -29,14 +29,16 @@ export interface BackgroundConsumer extends AsyncDisposable {
   /** The number of messages read so far, including duplicates. */
   readonly delivered: number;
   readonly lastFailure: string | null;
+  /** Polls now, for a caller that waits for a message. */
+  wake(): void;
   stop(): Promise<void>;
 }
 
 /**
- * The pause between polling rounds. Under traffic there is always a new message, and one request per message would
- * overload the servers.
+ * The pause between polling rounds. Under traffic there is always a new message, so a long poll would cost one request
+ * for each.
  */
-const pauseMs = 150;
+const pauseMs = 400;
 /** A poll that returns at least this many messages indicates a backlog. A full poll returns 32. */
 const backlogMinMessages = 16;
 
@@ -113,6 +115,7 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
     get lastFailure() {
       return lastFailure;
     },
+    wake: reading.wake,
     stop,
     [Symbol.asyncDispose]: stop,
   };

@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { systemClock } from '../../../reference-impl/base/clock.ts';
 
 export interface BackgroundLoop {
@@ -25,18 +24,33 @@ export function startFixedRateLoop(perSecond: number, work: () => Promise<void>)
   };
 }
 
-/** Calls `round` in a loop. Its `pause` argument waits for `pauseMs` or until the loop is stopped. */
-export function startLoop(pauseMs: number, round: (pause: () => Promise<void>) => Promise<void>): BackgroundLoop {
-  const stopping = new AbortController();
-  const pause = () => delay(pauseMs, undefined, { signal: stopping.signal }).catch(() => undefined);
+export interface PausingLoop extends BackgroundLoop {
+  /** Ends the pause, if the loop is in one. */
+  wake(): void;
+}
+
+/** Calls `round` in a loop. Its `pause` argument waits for `pauseMs`, or until the loop is woken or stopped. */
+export function startLoop(pauseMs: number, round: (pause: () => Promise<void>) => Promise<void>): PausingLoop {
+  let isStopped = false;
+  let wake = () => {};
+  const pause = async () => {
+    if (isStopped) return;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const timer = setTimeout(resolve, pauseMs);
+    wake = resolve;
+    await promise;
+    clearTimeout(timer);
+  };
   const run = async () => {
-    while (!stopping.signal.aborted) await round(pause);
+    while (!isStopped) await round(pause);
   };
   const running = run();
   running.catch(() => undefined); // `stop` throws it.
   return {
+    wake: () => wake(),
     async stop() {
-      stopping.abort();
+      isStopped = true;
+      wake();
       await running;
     },
   };

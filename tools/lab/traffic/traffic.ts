@@ -71,7 +71,7 @@ export interface ProducerPace {
   readonly tickMs?: number;
 }
 
-const defaultPace: ProducerPace = { rate: 40, window: 16, pollNameServerInterval: 250 };
+const defaultPace: ProducerPace = { rate: 20, window: 16, pollNameServerInterval: 500 };
 /**
  * How long `burst` waits before it resolves. After this time, the first messages of a burst have reached the master but
  * few are replicated.
@@ -327,6 +327,7 @@ export class Traffic implements AsyncDisposable {
       const gone = unlessLost ? overwrittenKeys(attempts, this.ledger.deliveries) : new Set();
       undelivered = undelivered.filter((key) => tally.undelivered.has(key));
       if (undelivered.some((key) => gone.has(key))) undelivered = [];
+      if (undelivered.length > 0) this.#consumer.wake();
       return { undelivered, lastFailure: this.#consumer.lastFailure };
     };
     const all = ({ undelivered }: ReturnType<typeof poll>) => undelivered.length === 0;

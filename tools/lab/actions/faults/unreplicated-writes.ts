@@ -28,8 +28,12 @@ export class UnreplicatedWrites {
   async grow(bytes: number): Promise<void> {
     if (this.#trial.uncheckedSources.length === 0) this.#trial.traffic.assertProducing();
     const master = await this.#trial.master();
-    const look = async () => (await fetchEpochHistories(this.#trial, [master]))[0]!;
-    let seen = await look();
+    const read = async () => (await fetchEpochHistories(this.#trial, [master]))[0]!;
+    const look = async () => {
+      if (this.#trial.hasTraffic) await this.#trial.traffic.burst();
+      return await read();
+    };
+    let seen = await read();
     // The lab's own traffic sets the pace, so the deadline applies to each part, and not to the whole.
     for (const end = seen.maxOffset + bytes; seen.maxOffset < end;) {
       const from = seen.maxOffset;

@@ -1,6 +1,6 @@
 // <folder>/<point>/          exists if the server has this point
 // <folder>/<point>/<order>   hold, delay or fail: in force while the file exists; it contains the delay in ms
-// <folder>/<point>.active    exists while any order does, so that an inactive point costs a JVM one system call
+// <folder>/<point>.active    exists while any order does, so that an inactive point costs one system call
 // <folder>/<point>.reached   created by the server when it obeys an order
 //
 // Orders are files so that they outlast a restart of the server, and the command that gave them.

@@ -90,7 +90,9 @@ export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
     const { site, rate, ...rest } = options;
     const client = (release: Release) => site.cluster.clientOptions(release);
     const offsets = { followsBroker: true, restarts: options.discardedAtMs, commitInterval: 0 };
-    return new UpgradeLoad(options, await Traffic.start({ ...rest, client, offsets, pace: { rate } }));
+    // The outage that a rehearsal reports includes the time to the next poll of the route.
+    const pace = { rate, pollNameServerInterval: 250 };
+    return new UpgradeLoad(options, await Traffic.start({ ...rest, client, offsets, pace }));
   }
 
   get delayedConsumers(): readonly LoadConsumer[] {

@@ -129,10 +129,15 @@ export function builtInScenarios(): readonly DefinedScenario[] {
   return scenariosOfFeaturesWith('');
 }
 
-/** The built-in scenario with this id, or the rows of the outline. Empty for an unknown id. */
+/**
+ * The built-in scenario with this id, or the rows of the outline. Empty for an unknown id. A scenario that makes the
+ * checks of several has their ids as further tags, which only select it.
+ */
 export function scenariosWithId(reference: string): DefinedScenario[] {
   const [name] = reference.split('/');
-  return scenariosOfFeaturesWith(`${idTagPrefix}${name}`).filter(({ id }) => selectsScenario(reference, id));
+  return scenariosOfFeaturesWith(`${idTagPrefix}${name}`).filter(
+    ({ id, tags }) => selectsScenario(reference, id) || tags.includes(`${idTagPrefix}${reference}`),
+  );
 }
 
 /** Paths for Cucumber that select these scenarios: `file:line:line`. */

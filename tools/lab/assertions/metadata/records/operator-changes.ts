@@ -105,6 +105,10 @@ export class OperatorChanges {
     return this.#unmade;
   }
 
+  get lastAnsweredMs(): number | undefined {
+    return this.#changes.at(-1)?.answeredMs;
+  }
+
   /** Reads from each running broker the records that it must have, with the answers that it may give. */
   async compare(only?: SeededRecordName): Promise<RecordComparison[]> {
     await this.#making;
