@@ -11,10 +11,15 @@ import { entryPointOptions, fileOf } from '../../../base/paths/entry-points.ts';
 export type ScenarioEvent = Extract<RunnerMessage, { what: 'begins' | 'step' | 'ended' }>;
 
 /**
- * V8 options for less eager optimization and no GC helper threads. Each worker thread compiles and collects garbage
+ * V8 options for less eager optimization, fewer collections and no GC helper threads. Each worker thread compiles and collects garbage
  * separately, and has few hot functions.
  */
-const v8Options = ['--invocation-count-for-turbofan=100000', '--min-semi-space-size=16', '--single-threaded-gc'];
+const v8Options = [
+  '--invocation-count-for-turbofan=100000',
+  '--min-semi-space-size=16',
+  '--initial-old-space-size=128',
+  '--single-threaded-gc',
+];
 
 /** A child process that loads the steps and runs scenarios. It exits when `stop` aborts, or on disposal. */
 export class ScenarioRunnerProcess implements AsyncDisposable {

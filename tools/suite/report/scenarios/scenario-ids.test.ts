@@ -25,6 +25,14 @@ test('an id selects its scenario, a row, or all rows of an outline', () => {
   ]);
 });
 
+test('the id of a merged scenario selects the scenario that now makes its checks', () => {
+  assert.deepEqual(featurePaths(['learner-outside-set']), featurePaths(['learner-has-same-log']));
+  assert.deepEqual(
+    scenariosWithId('learner-outside-set').map(({ id }) => id),
+    ['learner-has-same-log'],
+  );
+});
+
 test('a row without an id column is identified by its number, and an untagged scenario has no id', async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'my.feature');
