@@ -30,6 +30,7 @@ compressed:
   broker-returns-with-two-controllers: 19.9
   candidate-votes-once: 11.8
   check-period-default: 17.3
+  check-period-with-backlog: 17
   check-period/after-events: 17.8
   check-period/new: 13
   check-period/switched: 39.9
@@ -353,9 +354,11 @@ compressed:
   requests-about-ids: 1.2
   requests-about-offsets: 1.3
   requests-about-settings: 3.5
+  requests-about-pulls: 2
   requests-about-statistics: 0.9
   requests-about-system-topics: 1.1
   requests-about-topics: 1.2
+  correction-offsets-of-old-broker: 3
   requests-to-old-broker: 17.2
   restart-without-controller: 6.3
   retries-failover/killed: 7.8
@@ -451,6 +454,7 @@ compressed:
   sliced-traffic: 12.3
   slow-master-replaced: 4.9
   slow-slave-leaves-set: 14.4
+  slow-slave-with-small-backlog: 6
   slow-store-load: 29.1
   slow-third-replica: 4.5
   stalled-connections: 22.9

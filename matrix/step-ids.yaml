@@ -81,7 +81,9 @@ assertions:
   leaves-set: '* leaves the SyncStateSet'
   leaves-set-in-time: '* leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before'
   leaves-set-at-limit: '* leaves the SyncStateSet * ms later'
-  leave-set-one-period-apart: two slaves that are paused one after the other leave the SyncStateSet * ms apart
+  leave-set-one-period-apart:
+    - two slaves that are paused one after the other leave the SyncStateSet * ms apart
+    - two slaves that are paused one after the other, each with a backlog of * MiB, leave the SyncStateSet * ms apart
   left-set: the slave left the SyncStateSet meanwhile
   nobody-left-set: no replica left the SyncStateSet meanwhile
   set-stays: the SyncStateSet stays the same

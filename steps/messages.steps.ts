@@ -132,6 +132,14 @@ Given(
   },
 );
 
+When(
+  '{int} MiB of large messages are acknowledged',
+  startsProducer,
+  async function (this: SwitchlabWorld, mebibytes: number) {
+    await this.trial.with(LargeMessages).send(mebibytes);
+  },
+);
+
 When('the large messages stop', afterLargeMessages, async function (this: SwitchlabWorld) {
   await this.trial.with(LargeMessages).stop();
 });

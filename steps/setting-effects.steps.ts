@@ -1,5 +1,6 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clients/direct-messages.ts';
+import { LargeMessages } from '../tools/lab/actions/clients/large-messages.ts';
 import { startWithLostConnection } from '../tools/lab/actions/faults/lost-first-connection.ts';
 import { runGroupEvents, groupEventSequences } from '../tools/lab/actions/group-history.ts';
 import { assertRequestPeriod } from '../tools/lab/assertions/controllers/recorded-requests.ts';
@@ -73,17 +74,28 @@ Then(
   },
 );
 
+const pausesSlavesInTurn = traits(
+  () => traitsOfFaultOnRole('slave', 'paused in turn'),
+  declares({ least: { broker: 3 } }),
+  inControllerMode,
+  afterTraffic,
+);
+
 Then(
   'two slaves that are paused one after the other leave the SyncStateSet {int} ms apart',
-  traits(
-    () => traitsOfFaultOnRole('slave', 'paused in turn'),
-    declares({ least: { broker: 3 } }),
-    inControllerMode,
-    afterTraffic,
-  ),
+  pausesSlavesInTurn,
   async function (this: SwitchlabWorld, periodMs: number) {
     const slaves = await resolveServers(this.trial, '2 slaves');
     await assertLeaveOnePeriodApart(this.trial, slaves, periodMs);
+  },
+);
+
+Then(
+  'two slaves that are paused one after the other, each with a backlog of {int} MiB, leave the SyncStateSet {int} ms apart',
+  pausesSlavesInTurn,
+  async function (this: SwitchlabWorld, mebibytes: number, periodMs: number) {
+    const slaves = await resolveServers(this.trial, '2 slaves');
+    await assertLeaveOnePeriodApart(this.trial, slaves, periodMs, () => this.trial.with(LargeMessages).send(mebibytes));
   },
 );
 

@@ -139,3 +139,23 @@ Feature: What a master answers to an operator's requests at the edge of their ru
         | GET_ALL_CONSUMER_OFFSET             | SUCCESS                      | | offsetTable: {Edge@copy: null, Other@copy: null, Edge@edge: {0: 3}} |
         | DELETE_TOPIC_IN_BROKER              | SUCCESS                      | | |
         | GET_ALL_CONSUMER_OFFSET             | SUCCESS                      | | offsetTable: {Edge@edge: null, Other@edge: {0: 5}} |
+
+  Rule: A pull needs the broker's consent, and is counted for its group
+
+    @id:requests-about-pulls
+    Scenario: a master counts the pulls of a group until it is deleted, and can refuse all but system groups
+      Then the master answers these requests
+        | request                             | code                   | with                                                                                                                                                                   | response           |
+        | every request                       |                        | topic: Edge, defaultTopic: TBW102, readQueueNums: 1, writeQueueNums: 1, perm: 6, topicFilterType: SINGLE_TAG                                                           |                    |
+        | UPDATE_AND_CREATE_TOPIC             | SUCCESS                |                                                                                                                                                                        |                    |
+        | SEND_MESSAGE                        | SUCCESS                | producerGroup: edge, defaultTopicQueueNums: 1, queueId: 0, sysFlag: 0, bornTimestamp: 1, flag: 0, properties: '', body: first                                          |                    |
+        | UPDATE_AND_CREATE_SUBSCRIPTIONGROUP | SUCCESS                | body: {groupName: edge}                                                                                                                                                |                    |
+        | every request                       |                        | consumerGroup: edge, topic: Edge, queueId: 0, queueOffset: 0, maxMsgNums: 1, sysFlag: 6, commitOffset: 0, suspendTimeoutMillis: 2000, subscription: '*', subVersion: 0 |                    |
+        | PULL_MESSAGE                        | SUCCESS                |                                                                                                                                                                        | nextBeginOffset: 1 |
+        | VIEW_BROKER_STATS_DATA              | SUCCESS                | statsName: GROUP_GET_NUMS, statsKey: Edge@edge                                                                                                                         |                    |
+        | DELETE_SUBSCRIPTIONGROUP            | SUCCESS                | groupName: edge                                                                                                                                                        |                    |
+        | VIEW_BROKER_STATS_DATA              | refused                | statsName: GROUP_GET_NUMS, statsKey: Edge@edge                                                                                                                         |                    |
+        | UPDATE_AND_CREATE_SUBSCRIPTIONGROUP | SUCCESS                | body: {groupName: edge}                                                                                                                                                |                    |
+        | UPDATE_BROKER_CONFIG                | SUCCESS                | body: rejectPullConsumerEnable=true                                                                                                                                    |                    |
+        | PULL_MESSAGE                        | SUBSCRIPTION_NOT_EXIST |                                                                                                                                                                        |                    |
+        | PULL_MESSAGE                        | SUCCESS                | consumerGroup: TOOLS_CONSUMER                                                                                                                                          | nextBeginOffset: 1 |

@@ -76,6 +76,14 @@ Feature: The periods of a broker
         | 3000   | a restart, a failover and a reconnection | after-events |
         | 3000   | a switch to a slave and back             | switched     |
 
+    @id:check-period-with-backlog @guide
+    Scenario: a master checks its slaves every 6000 ms, when they lack more than the socket buffers hold
+      Given brokers with the settings
+        | checkSyncStateSetPeriod  | 6000 |
+        | haMaxTimeSlaveNotCatchup | 2500 |
+      And 3 replicas under an embedded controller, with traffic
+      Then two slaves that are paused one after the other, each with a backlog of 24 MiB, leave the SyncStateSet 6000 ms apart
+
     @id:check-period-default @guide
     Scenario: a master checks its slaves every 5000 ms by default
       Given brokers whose files lack checkSyncStateSetPeriod
@@ -113,12 +121,20 @@ Feature: The periods of a broker
       Then the slave leaves the SyncStateSet 15000 ms later
 
     @id:slow-slave-leaves-set @guide
+    Scenario: a slave that keeps copying, but lacks more than the socket buffers hold, leaves the SyncStateSet
+      Given brokers with the settings
+        | haMaxTimeSlaveNotCatchup | 2000 |
+      And 2 replicas under an embedded controller, with traffic
+      When replication to a slave is limited to 100 KB per second
+      And 24 MiB of large messages are acknowledged
+      Then only the master is in the SyncStateSet
+
+    @id:slow-slave-with-small-backlog
     Scenario: a slave that keeps copying, but is always behind for too long, leaves the SyncStateSet
       Given brokers with the settings
         | haMaxTimeSlaveNotCatchup | 2000 |
       And 2 replicas under an embedded controller, with traffic
       When replication to a slave is limited to 100 KB per second
-      # Ordinary traffic is slower than this limit. These steps put the slave at least 1 MiB, or 10 s, behind.
-      And producers that send large messages as fast as they can
-      And the large messages stop
-      Then only the master is in the SyncStateSet
+      # Ordinary traffic is slower than this limit. This step puts the slave at least 10 s behind.
+      And 1 MiB of large messages are acknowledged
+      Then the slave leaves the SyncStateSet

@@ -28,7 +28,7 @@ shows:
     failure:
       - { kind: timeout, fields: { backlog: sent } }
   # lag-limit/new and check-period/new pass on 5.5.1 if the master no longer records a silent slave as caught up.
-  - scenarios: [lag-limit, lag-limit-default]
+  - scenarios: [lag-limit, lag-limit-default, slow-slave-with-small-backlog]
     settings: {}
     steps: [the slave leaves the SyncStateSet]
     failure:

@@ -5,6 +5,8 @@ import type { Trial } from '../../trial/trial.ts';
 const bodyBytes = 4096;
 /** `start` resolves once this many bytes are acknowledged. */
 const firstBytes = 1024 * 1024;
+/** Few large sends build a backlog sooner, and cost less to check, than many small ones. */
+const backlogBodyBytes = 256 * 1024;
 
 /**
  * An extra producer that sends large messages as fast as the master accepts them. Its sends go into the trial's ledger.
@@ -12,6 +14,7 @@ const firstBytes = 1024 * 1024;
 export class LargeMessages {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;
+  #backlogs = 0;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -20,12 +23,26 @@ export class LargeMessages {
   async start(): Promise<void> {
     const rate = Number.POSITIVE_INFINITY;
     this.#producer = await this.#trial.traffic.startExtraProducer({ name: 'load', rate, bodyBytes });
-    const look = () => (this.#producer?.acknowledged ?? 0) * bodyBytes;
-    const enough = (bytes: number) => bytes >= firstBytes;
-    await until(`${firstBytes} bytes are acknowledged`, look, enough, this.#trial.within('online'));
+    await this.#awaitAcknowledged(this.#producer, bodyBytes, firstBytes);
+  }
+
+  /** Sends until at least this much is acknowledged. */
+  async send(mebibytes: number): Promise<void> {
+    await using producer = await this.#trial.traffic.startExtraProducer({
+      name: `backlog${++this.#backlogs}`,
+      rate: Number.POSITIVE_INFINITY,
+      window: 2,
+      bodyBytes: backlogBodyBytes,
+    });
+    await this.#awaitAcknowledged(producer, backlogBodyBytes, mebibytes * 1024 * 1024);
   }
 
   async stop(): Promise<void> {
     await this.#producer?.stop();
+  }
+
+  async #awaitAcknowledged(producer: BackgroundProducer, bytesEach: number, wanted: number): Promise<void> {
+    const look = () => producer.acknowledged * bytesEach;
+    await until(`${wanted} bytes are acknowledged`, look, (bytes) => bytes >= wanted, this.#trial.within('online'));
   }
 }

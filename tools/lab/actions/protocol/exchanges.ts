@@ -53,8 +53,18 @@ export function responseFaults({ request, code, response }: Exchange, seen: Remo
   return fieldFaults(response, { ...seen.extFields, ...bodyFields(request.code, seen.body) }, []);
 }
 
+/** The requests whose response has stored messages as its body. */
+const messageRequests: readonly number[] = [
+  RequestCode.PULL_MESSAGE,
+  RequestCode.LITE_PULL_MESSAGE,
+  RequestCode.POP_MESSAGE,
+  RequestCode.PEEK_MESSAGE,
+  RequestCode.QUERY_MESSAGE,
+  RequestCode.VIEW_MESSAGE_BY_ID,
+];
+
 function bodyFields(requestCode: number, body: Buffer | null): object {
-  if (body === null) return {};
+  if (body === null || messageRequests.includes(requestCode)) return {};
   if (!settingsRequests.includes(requestCode)) return parseFastjson(body.toString()) as object;
   return Object.fromEntries(parseAllProperties(body.toString()).map(({ key, value }) => [key, value]));
 }

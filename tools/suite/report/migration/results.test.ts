@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { parse } from 'yaml';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { walksFeature } from '../../../lab/upgrade/rollout/walks.ts';
-import { builtInScenarios, scenariosOfFile } from '../scenarios/scenario-ids.ts';
+import { builtInScenarios, scenariosOfFile, scenariosWithId } from '../scenarios/scenario-ids.ts';
 import { migrateReport } from './results.ts';
 
 test('scenarios in an old report get their ids, even if two had the same title', () => {
@@ -24,7 +24,10 @@ test('the tables of former titles and of durations refer to ids that exist', () 
   const tables = (file: string) =>
     Object.values(parse(readFileSync(path.join(projectRoot, 'matrix', file), 'utf8')) as Record<string, object>);
   const named = [
-    ...tables('former-titles.yaml').flatMap(Object.values),
+    // An earlier result keeps its id when its scenario is merged into another.
+    ...tables('former-titles.yaml')
+      .flatMap(Object.values)
+      .filter((id: string) => scenariosWithId(id).length === 0),
     ...tables('durations.yaml').flatMap(Object.keys),
   ];
   assert.deepEqual(
