@@ -10,7 +10,7 @@ import { assertBrokerIdsSupported } from '../../targets/support.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { Exchange } from './request-table.ts';
 
-/** The requests whose response is a properties file. All other bodies are JSON. */
+/** The requests whose response is a properties file. */
 const settingsRequests: readonly number[] = [
   RequestCode.GET_BROKER_CONFIG,
   RequestCode.GET_NAMESRV_CONFIG,
@@ -63,6 +63,7 @@ const messageRequests: readonly number[] = [
   RequestCode.VIEW_MESSAGE_BY_ID,
 ];
 
+/** All other bodies are JSON. */
 function bodyFields(requestCode: number, body: Buffer | null): object {
   if (body === null || messageRequests.includes(requestCode)) return {};
   if (!settingsRequests.includes(requestCode)) return parseFastjson(body.toString()) as object;
