@@ -132,4 +132,18 @@ test('refusals for a second or more fail a healthy group, unless a fault or a ch
   assert.equal(violated([], refusing([101_000, 101_500])), '');
   assert.equal(violated([dies('namesrv-0')], outage), '');
   assert.equal(violated([], { ...outage, reconfiguredMs: 100_000 }), '');
+
+  const election: TimedEvent = {
+    kind: 'route',
+    namesrv: 'namesrv-0',
+    group: 'broker-a',
+    master: null,
+    slaves: [],
+    atMs: 101_000,
+  };
+  const starved = { ...outage, stretch: 1.5 };
+  assert.equal(violated([election], starved, { roles: 'dledger' }), '');
+  assert.equal(violated([election], outage, { roles: 'dledger' }), 'write-progress');
+  assert.equal(violated([], starved, { roles: 'dledger' }), 'write-progress');
+  assert.equal(violated([election], starved), 'write-progress');
 });

@@ -15,14 +15,18 @@ interface Outage {
   untilMs: number;
 }
 
-export function unexplainedRefusals({ events, servers, atMs, progress }: TimelineReading): Violation[] {
+export function unexplainedRefusals({ events, servers, roles, atMs, progress }: TimelineReading): Violation[] {
   const replicas = servers.filter(({ role, isUnreliable }) => role === 'broker' && !isUnreliable);
   if (progress === undefined || replicas.length < progress.replicasNeeded) return [];
   const { flows, deadlineMs, stretch, sinceMs, reconfiguredMs = Infinity } = progress;
   const healthy = steadyPeriods(events, servers, atMs).filter((period) => period.healthy.length === servers.length);
+  // A starved master misses its heartbeats and is replaced. Controllers record that; with DLedger only a route shows it.
+  const isStarvedElection = (event: TimedEvent) =>
+    roles === 'dledger' && stretch > 1 && event.kind === 'route' && event.master === null;
+  const disturbances = events.filter((event) => isDisturbance(event) || isStarvedElection(event));
   const rows = flows.flatMap(({ topic, beganMs = 0, refusedMs = [] }) => {
     // The start of the cluster explains nothing once the traffic has begun.
-    const causes = events.filter((event) => isDisturbance(event) && (event.atMs > beganMs || event.kind === 'fault'));
+    const causes = disturbances.filter((event) => event.atMs > beganMs || event.kind === 'fault');
     const isExplained = ({ fromMs, untilMs }: Outage) =>
       // An earlier reading has judged an outage that began before this one.
       fromMs < sinceMs + longestGapMs ||

@@ -113,21 +113,24 @@ export function appendTornRecord(folder: string): number {
 }
 
 /**
- * Overwrites the properties of the last record with zeros, as an interrupted copy into a mapped file would leave them.
- * No broker may be writing to the log.
+ * Overwrites the log with zeros from the properties of the last record that has any, as an interrupted copy into a
+ * mapped file would leave it. No broker may be writing to the log.
  * @returns the bytes replaced, or 0 if the last file has no message with properties
  */
 export function zeroLastProperties(folder: string): number {
   const last = lastRecord(folder);
   if (last === null) return 0;
-  const { file, view, at, next } = last;
-  const propertiesAt = propertiesLengthPosition(view, at, next - at) + 2;
-  return overwrite(file, propertiesAt, Buffer.alloc(next - propertiesAt));
+  const { file, view, starts, next } = last;
+  // The reference server also logs an operator's changes, in records without properties.
+  const propertiesAt = starts
+    .map((at) => propertiesLengthPosition(view, at, view.getInt32(at)) + 2)
+    .findLast((at) => view.getUint16(at - 2) > 0);
+  return propertiesAt === undefined ? 0 : overwrite(file, propertiesAt, Buffer.alloc(next - propertiesAt));
 }
 
 /**
  * Returns the last record of a log with the bytes of its file: `at` and `next` are the record's start and end in
- * `bytes`. Returns null if the log ends exactly at a file boundary.
+ * `bytes`, and `starts` has the start of each of its records. Returns null if the log ends exactly at a file boundary.
  */
 function lastRecord(folder: string) {
   const files = segmentFiles(folder);
@@ -138,11 +141,13 @@ function lastRecord(folder: string) {
   const view = dataViewOf(bytes);
   let at = 0;
   let next = recordSizeAt(view, 0, bytes.length);
+  const starts = [at];
   while (last.startOffset + next < end) {
     at = next;
+    starts.push(at);
     next = next + recordSizeAt(view, next, bytes.length - next);
   }
-  return { file: last.file, bytes, view, at, next };
+  return { file: last.file, bytes, view, starts, at, next };
 }
 
 function overwrite(file: string, position: number, bytes: Buffer): number {

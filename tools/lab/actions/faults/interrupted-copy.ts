@@ -13,7 +13,7 @@ import { isAlive } from './faults.ts';
 export function interruptLastCopy(trial: Trial, server: PlannedServer): void {
   if (isAlive(trial, server)) throw new ScenarioError(`This step changes the log of ${server.name}: kill it first.`);
   const bytes = zeroLastProperties(logFolder(trial, server));
-  if (bytes === 0) throw new Inconclusive(`The log of ${server.name} does not end with a message that has properties.`);
+  if (bytes === 0) throw new Inconclusive(`The last log file of ${server.name} has no message with properties.`);
   trial.observe('torn', bytes, `the last ${bytes} bytes in the log of ${server.name} are zeros`);
 }
 

@@ -3,17 +3,19 @@
 import type { FailureFields } from '../../../base/failure.ts';
 import type { FaultFreePeriod } from '../invariants/consumer-offsets.ts';
 import type { FilteredDeliveries } from '../invariants/filtered.ts';
-import type {
-  ConsumerProgress,
-  Delivery,
-  MessageFollowUp,
-  ReplicaLog,
-  SendRow,
-  SendKind,
-  ServedMessage,
-  Violation,
+import {
+  type ConsumerProgress,
+  type Delivery,
+  keyRows,
+  type MessageFollowUp,
+  type ReplicaLog,
+  type SendRow,
+  type SendKind,
+  type ServedMessage,
+  type Violation,
 } from './ledger.ts';
 import type { BaseReading, GroupEvidence, MasterStanding, WaitOutcome } from './reading.ts';
+import { isRolledBack } from './rows.ts';
 
 /**
  * An anomaly that a check of messages does not count as a violation. Tolerated message losses are specified separately,
@@ -169,4 +171,12 @@ export function messagesReading<Clients extends ClientRows, Read extends Pick<Me
 export function arrivalEvidence(sends: readonly SendRow[], stored: MessagesReading['stored'], kind?: SendKind) {
   const rows = kind === undefined ? sends : sends.map((send): SendRow => ({ ...send, kind }));
   return messagesReading({ sends: rows }, { stored }, ['unlisted-sends']);
+}
+
+/** Like `arrivalEvidence`, for the keys in whole commit logs. These keep the half message of a rolled-back transaction. */
+export function commitLogEvidence(sends: readonly SendRow[], keys: Iterable<string>) {
+  return arrivalEvidence(
+    sends.filter((send) => !isRolledBack(send)),
+    keyRows(keys),
+  );
 }

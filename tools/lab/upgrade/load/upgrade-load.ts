@@ -5,7 +5,6 @@ import {
   type Delivery,
   type Violation,
   keysOf,
-  keyRows,
 } from '../../judge/history/ledger.ts';
 import { absentKeys } from '../../judge/account.ts';
 import { checkOffsetsWithinQueues } from '../../judge/invariants/consumer-offsets.ts';
@@ -36,7 +35,7 @@ import { HistoryRecorder } from '../../run/history-recorder.ts';
 import { keysInEveryLog, keysStoredBy } from '../stores/stored-keys.ts';
 import type { MessageCheck } from './message-check.ts';
 import { noProgressTimeoutMs, awaitDispatched, messagesOfMaster } from './master-reads.ts';
-import { arrivalEvidence, messagesReading } from '../../judge/history/messages-reading.ts';
+import { commitLogEvidence, messagesReading } from '../../judge/history/messages-reading.ts';
 import { withoutOffsets } from '../../judge/history/rows.ts';
 import type { SharedClients } from '../../trial/trial.ts';
 import { roleModeOf } from '../../cluster/cluster-server.ts';
@@ -252,9 +251,9 @@ export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
    */
   async checkLogs(isHarmful: boolean): Promise<Violation[]> {
     await this.off();
-    const served = keyRows(new Set(this.#options.site.brokers.flatMap((member) => Array.from(keysStoredBy(member)))));
+    const keys = new Set(this.#options.site.brokers.flatMap((member) => Array.from(keysStoredBy(member))));
     const { violations } = this.history.record({
-      ...arrivalEvidence(this.#allSends, served),
+      ...commitLogEvidence(this.#allSends, keys),
       wait: 'full',
       group: this.#group,
       sacrificed: keysOf(isHarmful ? this.attempts : this.#drained),
