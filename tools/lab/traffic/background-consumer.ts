@@ -115,7 +115,7 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
     get lastFailure() {
       return lastFailure;
     },
-    wake: reading.wake,
+    wake: () => reading.wake(),
     stop,
     [Symbol.asyncDispose]: stop,
   };

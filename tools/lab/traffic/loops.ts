@@ -31,10 +31,10 @@ export interface PausingLoop extends BackgroundLoop {
 
 /** Calls `round` in a loop. Its `pause` argument waits for `pauseMs`, or until the loop is woken or stopped. */
 export function startLoop(pauseMs: number, round: (pause: () => Promise<void>) => Promise<void>): PausingLoop {
-  let isStopped = false;
+  const stopping = new AbortController();
   let wake = () => {};
   const pause = async () => {
-    if (isStopped) return;
+    if (stopping.signal.aborted) return;
     const { promise, resolve } = Promise.withResolvers<void>();
     const timer = setTimeout(resolve, pauseMs);
     wake = resolve;
@@ -42,14 +42,14 @@ export function startLoop(pauseMs: number, round: (pause: () => Promise<void>) =
     clearTimeout(timer);
   };
   const run = async () => {
-    while (!isStopped) await round(pause);
+    while (!stopping.signal.aborted) await round(pause);
   };
   const running = run();
   running.catch(() => undefined); // `stop` throws it.
   return {
     wake: () => wake(),
     async stop() {
-      isStopped = true;
+      stopping.abort();
       wake();
       await running;
     },
