@@ -83,7 +83,7 @@ assertions:
   leaves-set-at-limit: '* leaves the SyncStateSet * ms later'
   leave-set-one-period-apart:
     - two slaves that are paused one after the other leave the SyncStateSet * ms apart
-    - two slaves that are paused one after the other, each with a backlog of * MiB, leave the SyncStateSet * ms apart
+    - two slaves that are paused one after the other, each with a backlog beyond its socket buffers, leave the SyncStateSet * ms apart
   left-set: the slave left the SyncStateSet meanwhile
   nobody-left-set: no replica left the SyncStateSet meanwhile
   set-stays: the SyncStateSet stays the same

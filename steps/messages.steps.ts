@@ -133,10 +133,10 @@ Given(
 );
 
 When(
-  '{int} MiB of large messages are acknowledged',
-  startsProducer,
-  async function (this: SwitchlabWorld, mebibytes: number) {
-    await this.trial.with(LargeMessages).send(mebibytes);
+  "large messages fill the slave's socket buffers",
+  allOf(startsProducer, inControllerMode, appliesToSlaves),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(LargeMessages).fillSocketBuffers();
   },
 );
 

@@ -91,11 +91,13 @@ Then(
 );
 
 Then(
-  'two slaves that are paused one after the other, each with a backlog of {int} MiB, leave the SyncStateSet {int} ms apart',
+  'two slaves that are paused one after the other, each with a backlog beyond its socket buffers, leave the SyncStateSet {int} ms apart',
   pausesSlavesInTurn,
-  async function (this: SwitchlabWorld, mebibytes: number, periodMs: number) {
+  async function (this: SwitchlabWorld, periodMs: number) {
     const slaves = await resolveServers(this.trial, '2 slaves');
-    await assertLeaveOnePeriodApart(this.trial, slaves, periodMs, () => this.trial.with(LargeMessages).send(mebibytes));
+    await assertLeaveOnePeriodApart(this.trial, slaves, periodMs, () =>
+      this.trial.with(LargeMessages).fillSocketBuffers(),
+    );
   },
 );
 

@@ -227,7 +227,7 @@ Then(`the upgraded master is elected`); // after: a cluster before an upgrade pl
 Then(`the upgraded master joins the SyncStateSet`); // after: a cluster before an upgrade plan; the operator …
 Then(`the upgraded slaves join the SyncStateSet`); // after: a cluster before an upgrade plan; the operator …
 Then(`two slaves that are paused one after the other leave the SyncStateSet {int} ms apart`); // after: producers and consumers work
-Then(`two slaves that are paused one after the other, each with a backlog of {int} MiB, leave the SyncStateSet {int} ms apart`); // after: producers and consumers work
+Then(`two slaves that are paused one after the other, each with a backlog beyond its socket buffers, leave the SyncStateSet {int} ms apart`); // after: producers and consumers work
 Then(`{pendingEnd}`); // after: a step that starts such messages, as "transactions, some of them open" does
 Then(`{who} answer(s) these requests`);
 Then(`{who} ask(s) the controllers for {question} every {int} ms`); // after: the requests between brokers and controllers are recorded
@@ -270,6 +270,7 @@ When(`each replica in turn is killed as master and comes back`);
 When(`every controller is killed when only the leader has logged a request`);
 When(`every state of the rollout is entered, and left by a rollback`); // after: a cluster before an upgrade plan; a cluster on the old release, with traffic, before the rollout "…"
 When(`from now on {who} {failpoint}`);
+When(`large messages fill the slave's socket buffers`); // after: producers and consumers work
 When(`more topics and consumer groups are created`); // after: topics and consumer groups are created
 When(`producers start again`); // after: producers and consumers work
 When(`producers stop`); // after: producers and consumers work
@@ -320,7 +321,6 @@ When(`these timer messages become overdue`); // after: timer messages that the s
 When(`topics and consumer groups are created`);
 When(`topics are created and get a message each`);
 When(`topics with a message type and consumer groups are created`);
-When(`{int} MiB of large messages are acknowledged`); // after: producers and consumers work
 When(`{int} connections to the master's HA port open and close without a handshake`);
 When(`{int} masters are killed one after the other, and each comes back`);
 When(`{int} second(s) pass(es)`);

@@ -77,12 +77,12 @@ Feature: The periods of a broker
         | 3000   | a switch to a slave and back             | switched     |
 
     @id:check-period-with-backlog @guide
-    Scenario: a master checks its slaves every 6000 ms, when they lack more than the socket buffers hold
+    Scenario: a master checks its slaves every 8000 ms, when they lack more than the socket buffers hold
       Given brokers with the settings
-        | checkSyncStateSetPeriod  | 6000 |
+        | checkSyncStateSetPeriod  | 8000 |
         | haMaxTimeSlaveNotCatchup | 2500 |
       And 3 replicas under an embedded controller, with traffic
-      Then two slaves that are paused one after the other, each with a backlog of 24 MiB, leave the SyncStateSet 6000 ms apart
+      Then two slaves that are paused one after the other, each with a backlog beyond its socket buffers, leave the SyncStateSet 8000 ms apart
 
     @id:check-period-default @guide
     Scenario: a master checks its slaves every 5000 ms by default
@@ -126,7 +126,7 @@ Feature: The periods of a broker
         | haMaxTimeSlaveNotCatchup | 2000 |
       And 2 replicas under an embedded controller, with traffic
       When replication to a slave is limited to 100 KB per second
-      And 24 MiB of large messages are acknowledged
+      And large messages fill the slave's socket buffers
       Then only the master is in the SyncStateSet
 
     @id:slow-slave-with-small-backlog
@@ -135,6 +135,7 @@ Feature: The periods of a broker
         | haMaxTimeSlaveNotCatchup | 2000 |
       And 2 replicas under an embedded controller, with traffic
       When replication to a slave is limited to 100 KB per second
-      # Ordinary traffic is slower than this limit. This step puts the slave at least 10 s behind.
-      And 1 MiB of large messages are acknowledged
+      # Ordinary traffic is slower than this limit. These steps put the slave at least 1 MiB, or 10 s, behind.
+      And producers that send large messages as fast as they can
+      And the large messages stop
       Then the slave leaves the SyncStateSet

@@ -26,13 +26,13 @@ export async function assertLeavesAfter(trial: Trial, slave: PlannedServer, limi
  * Asserts that the master checks its SyncStateSet every `periodMs`. It pauses one slave, and pauses the other as soon
  * as the first has left the set. Each slave leaves at a check, so the two leave one period apart, provided that
  * haMaxTimeSlaveNotCatchup is shorter than the period.
- * @param afterPause runs as soon as a slave is paused
+ * @param fallBehind makes a paused slave fall behind, and must take less than a period
  */
 export async function assertLeaveOnePeriodApart(
   trial: Trial,
   slaves: readonly PlannedServer[],
   periodMs: number,
-  afterPause?: () => Promise<void>,
+  fallBehind?: () => Promise<void>,
 ): Promise<void> {
   const limitMs = brokerIntervalMs(trial, 'haMaxTimeSlaveNotCatchup');
   const times: number[] = [];
@@ -40,8 +40,9 @@ export async function assertLeaveOnePeriodApart(
     if (!(await syncStateSetNames(trial)).includes(slave.name))
       throw new Inconclusive(`${slave.name} left the SyncStateSet before it was paused.`);
     await trial.cluster.hit(slave, 'paused');
-    await afterPause?.();
-    times.push(await leftAtMs(trial, slave, Date.now() + limitMs + periodMs + reportMs));
+    const dueMs = Date.now() + limitMs + periodMs + reportMs + (fallBehind === undefined ? 0 : periodMs);
+    const [leftMs] = await Promise.all([leftAtMs(trial, slave, dueMs), fallBehind?.()]);
+    times.push(leftMs);
   }
   const ms = times[1]! - times[0]!;
   const text = `${slaves.map(({ name }) => name).join(' and ')} left the SyncStateSet ${ms} ms apart`;
