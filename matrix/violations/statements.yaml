@@ -161,6 +161,14 @@ CTL-BRK-03:
     edit: broker-drops-controller-addresses
     when: position === 2
 
+CTL-BRK-09:
+  period-ignored-with-backlog:
+    harm: Once its log has 4 MiB, a master checks its SyncStateSet every 200 ms.
+    changes:
+      - file: reference-impl/broker/role/controlled.ts
+        from: () => this.#dependencies.config().checkSyncStateSetPeriod,
+        to: '() => (this.#dependencies.store.maxPhyOffset > 2 ** 22 ? 200 : this.#dependencies.config().checkSyncStateSetPeriod),'
+
 CTL-BRK-10:
   never-refreshes-leader:
     harm: A broker looks up the leader only after a failed request.
