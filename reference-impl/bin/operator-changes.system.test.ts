@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
+import { onlyInFullRun, testVariants } from '../base/full-run.fixture.ts';
 import {
   type AskedBroker,
   readGroupTable,
@@ -106,7 +107,7 @@ test('a change succeeds without a paused slave if messages do', async (t) => {
   await must(master, RequestCode.UPDATE_AND_CREATE_TOPIC, topicFields('Fresh'));
 });
 
-for (const isSlaveAway of [false, true]) {
+for (const isSlaveAway of testVariants([true, false])) {
   const where = isSlaveAway ? 'that was down' : 'that was in sync';
   test(`a slave ${where} serves a recreated topic without the old messages and offsets`, async (t) => {
     const { cluster, master, slave } = await pair(t);
@@ -160,7 +161,7 @@ test('a deletion that no slave got is undone on the old master, which gets its m
   assert.deepEqual(await messagesAt(returned), ['deleted', 'deleted', 'deleted']);
 });
 
-test('a new group among 30,000 survives an immediate failover', async (t) => {
+test('a new group among 30,000 survives an immediate failover', onlyInFullRun, async (t) => {
   const { cluster, master, slave } = await pair(t, { slaveTimeout: deadlineMs, syncFlushTimeout: deadlineMs });
   const groupConfigList = Array.from({ length: 30_000 }, (_, i) => ({ groupName: `g${i}` }));
   await must(master, RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST, null, JSON.stringify({ groupConfigList }));

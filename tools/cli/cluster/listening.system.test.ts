@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { onlyInFullRun } from '../../../reference-impl/base/full-run.fixture.ts';
+import { onlyInFullRun, testVariants } from '../../../reference-impl/base/full-run.fixture.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { startCluster } from '../../api/index.ts';
 import { listeningHosts, outsideHost, testInOwnNetwork } from '../../lab/machine/own-network.fixture.ts';
@@ -34,11 +34,11 @@ for (const [source, options] of [
 ] as const)
   testInOwnNetwork(`cluster up stops a server whose child has an open socket (${source})`, options, async (t) => {
     const { cluster, folder } = await clusterUser(t, { SWITCHLAB_PROC: source });
-    for (const [host, shown] of [
+    for (const [host, shown] of testVariants([
       ['0.0.0.0', '0.0.0.0'],
       ['::', '0.0.0.0'],
       [outsideHost, outsideHost],
-    ] as const) {
+    ] as const)) {
       const { exitCode, stderr } = await cluster('up', lonelyNamesrv, '--target', targetFile(folder, host));
       assert.equal(exitCode, 3, stderr);
       assert.ok(stderr.includes(`namesrv-0 was stopped, because it listened on ${shown}:7001`), stderr);

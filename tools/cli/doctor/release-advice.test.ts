@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
+import { testVariants } from '../../../reference-impl/base/full-run.fixture.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { dryRun } from '../../operate/upgrade/testing/dry-run.fixture.ts';
 import { runInProcess } from '../testing/in-process.fixture.ts';
@@ -65,7 +66,7 @@ test('the upgrades include every sample', () => {
     );
 });
 
-for (const [paths, from, to] of upgrades)
+for (const [paths, from, to] of testVariants(upgrades, 2))
   test(`${path.basename(paths[0]!)} from ${from} to ${to}: all commands and formats agree`, async () => {
     const { take, releases } = await comparison(...paths, '--from', from);
     const countsOf = (release: string) => {

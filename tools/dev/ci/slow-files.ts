@@ -17,7 +17,7 @@ export const slowFiles: readonly string[] = [
   'tools/operate/{doctor/testing/invariants,explain/testing/traces}.test.ts',
   'tools/suite/{campaign/sentences,conformance/*/describe,conformance/*/gate-selection}.system.test.ts',
   // Additional cases for commands that still have an end-to-end test in `npm test`.
-  'tools/cli/*/{conformance,rehearse-guards,taken-by-npm}.system.test.ts',
+  'tools/cli/*/{conformance,drill,full-disk,rehearse-guards,taken-by-npm}.system.test.ts',
   'tools/operate/convert/served.system.test.ts',
   'tools/operate/upgrade/**/{add-replica,leftover-checks,odd-values,prepared-files}.system.test.ts',
   // Detailed tests of components that the other jobs exercise anyway.
