@@ -101,7 +101,11 @@ Feature: Which replica becomes master
     Scenario Outline: the <preferred> replica has the best brokerElectionPriority and is elected when all logs are equal
       Given brokers that wait for every in-sync replica
       And the <preferred> replica with brokerElectionPriority=1
+      # Otherwise both slaves race for their ids, and a tie could favour the preferred replica in every row.
+      And the third replica starts later
       And 3 replicas under an embedded controller, with traffic
+      And the new broker starts
+      And every replica is in the SyncStateSet
       And every replica reports the same log end to the controllers
       When the master is killed
       Then the <preferred> replica is elected
@@ -119,7 +123,10 @@ Feature: Which replica becomes master
     @id:priority-election-live
     Scenario Outline: an operator gives the <preferred> replica the best brokerElectionPriority, and it is elected when all logs are equal
       Given brokers that wait for every in-sync replica
+      And the third replica starts later
       And 3 replicas under an embedded controller, with traffic
+      And the new broker starts
+      And every replica is in the SyncStateSet
       And an operator sets brokerElectionPriority=1 on the <preferred> replica
       And every replica reports the same log end to the controllers
       When the master is killed

@@ -35,3 +35,30 @@ Feature: Replication of consumer offsets
       When an operator sets a consumer group back
       Then the slave has the offset that the operator set
       And no acknowledged message is lost
+
+  Rule: A master keeps an offset that has been set back, although no other offset has changed since
+
+    @id:offset-set-back-survives-restart
+    Scenario: an idle group keeps the earlier offset that an operator has set when the master restarts cleanly
+      Given an ASYNC_MASTER with a slave, new brokers, with traffic
+      And producers stop
+      Then the master answers these requests
+        | request                             | code    | with                                                                                                                          | response |
+        | every request                       |         | topic: Idle, defaultTopic: TBW102, perm: 6, topicFilterType: SINGLE_TAG                                                       |          |
+        | UPDATE_AND_CREATE_TOPIC             | SUCCESS | readQueueNums: 1, writeQueueNums: 1                                                                                           |          |
+        | UPDATE_AND_CREATE_SUBSCRIPTIONGROUP | SUCCESS | body: {groupName: idle}                                                                                                       |          |
+        | SEND_MESSAGE                        | SUCCESS | producerGroup: idle, defaultTopicQueueNums: 1, queueId: 0, sysFlag: 0, bornTimestamp: 1, flag: 0, properties: '', body: first |          |
+        | UPDATE_CONSUMER_OFFSET              | SUCCESS | consumerGroup: idle, topic: Idle, queueId: 0, commitOffset: 1                                                                 |          |
+      When the first replica is terminated
+      And the first replica comes back
+      And the group is online
+      Then the master answers these requests
+        | request                | code    | with                                                          | response  |
+        | QUERY_CONSUMER_OFFSET  | SUCCESS | consumerGroup: idle, topic: Idle, queueId: 0                  | offset: 1 |
+        | UPDATE_CONSUMER_OFFSET | SUCCESS | consumerGroup: idle, topic: Idle, queueId: 0, commitOffset: 0 |           |
+      When the first replica is terminated
+      And the first replica comes back
+      And the group is online
+      Then the master answers these requests
+        | request               | code    | with                                                                   | response  |
+        | QUERY_CONSUMER_OFFSET | SUCCESS | consumerGroup: idle, topic: Idle, queueId: 0, setZeroIfNotFound: false | offset: 0 |

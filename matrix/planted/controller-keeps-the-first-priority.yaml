@@ -10,6 +10,6 @@ changes:
           const newest = connection.id > known.connection.id ? connection : known.connection;
           const fresh = { timeoutMs, asyncLearner, epoch, maxOffset, confirmOffset, lastMs: nowMs };
 noticedBy:
-  - features/election/candidates.feature
+  - priority-election-live
 proves:
   - CTL-DSN-15

@@ -8,5 +8,4 @@ changes:
       if (offset > (queues.get(id) ?? -1)) this.#tables.changed(this, [key]);
           queues.set(id, offset);
 noticedBy:
-  - old-sync-master-loses-slave
-  - old-slave-with-new-namesrv
+  - offset-set-back-survives-restart

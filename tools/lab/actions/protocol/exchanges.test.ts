@@ -43,6 +43,8 @@ test('a response must have the code, the named fields and no further items in a 
     'table.0 is "7", not "8"',
     'other is absent, not {}',
   ]);
+  const long = { body: Buffer.from('{"table":{0:9223372036854775807}}') };
+  assert.deepEqual(faultsOf('SUCCESS', 'table: {0: 5}', long), ['table.0 is "9223372036854775807", not "5"']);
   assert.deepEqual(faultsOf('refused', '', seen), ['the code is SUCCESS, not a refusal']);
   assert.deepEqual(faultsOf('refused', '', { code: 29 }), []);
   assert.deepEqual(faultsOf('SUCCESS', '', { code: 17, remark: 'no' }), [

@@ -81,7 +81,8 @@ function fieldFaults(wanted: unknown, seen: unknown, path: readonly string[]): s
 
 function valueText(value: unknown): string {
   if (value === undefined || value === null) return 'absent';
-  return typeof value === 'object' ? JSON.stringify(value) : `"${value as string}"`;
+  if (typeof value !== 'object') return `"${value as string}"`;
+  return JSON.stringify(value, (_key, member: unknown) => (typeof member === 'bigint' ? String(member) : member));
 }
 
 function codeName(code: number): string {
