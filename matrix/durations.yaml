@@ -281,7 +281,7 @@ compressed:
   notifications-off-slow-polling: 10.7
   notifications-sent: 6.1
   offset-reset-survives-failover: 5.2
-  offset-set-back-survives-restart: 4
+  offset-set-back-survives-restart: 19
   offsets-survive-failover: 21.8
   old-and-new-namesrv-routes: 3.5
   old-brokers-register: 42.2

@@ -39,8 +39,10 @@ Feature: Replication of consumer offsets
   Rule: A master keeps an offset that has been set back, although no other offset has changed since
 
     @id:offset-set-back-survives-restart
-    Scenario: an idle group keeps the earlier offset that an operator has set when the master restarts cleanly
-      Given an ASYNC_MASTER with a slave, new brokers, with traffic
+    Scenario: an idle group keeps the earlier offset that an operator has set when the master is killed after a flush
+      Given brokers with the settings
+        | flushConsumerOffsetInterval | 1000 |
+      And an ASYNC_MASTER with a slave, new brokers, with traffic
       And producers stop
       Then the master answers these requests
         | request                             | code    | with                                                                                                                          | response |
@@ -49,15 +51,14 @@ Feature: Replication of consumer offsets
         | UPDATE_AND_CREATE_SUBSCRIPTIONGROUP | SUCCESS | body: {groupName: idle}                                                                                                       |          |
         | SEND_MESSAGE                        | SUCCESS | producerGroup: idle, defaultTopicQueueNums: 1, queueId: 0, sysFlag: 0, bornTimestamp: 1, flag: 0, properties: '', body: first |          |
         | UPDATE_CONSUMER_OFFSET              | SUCCESS | consumerGroup: idle, topic: Idle, queueId: 0, commitOffset: 1                                                                 |          |
-      When the first replica is terminated
-      And the first replica comes back
-      And the group is online
+      # A broker first writes its offsets 10 s after its start.
+      When the scenario waits for 12 s
       Then the master answers these requests
         | request                | code    | with                                                          | response  |
         | QUERY_CONSUMER_OFFSET  | SUCCESS | consumerGroup: idle, topic: Idle, queueId: 0                  | offset: 1 |
         | UPDATE_CONSUMER_OFFSET | SUCCESS | consumerGroup: idle, topic: Idle, queueId: 0, commitOffset: 0 |           |
-      When the first replica is terminated
-      And the first replica comes back
+      When the scenario waits for 3 s
+      And the master restarts
       And the group is online
       Then the master answers these requests
         | request               | code    | with                                                                   | response  |

@@ -7,10 +7,5 @@ changes:
     to: |-
       if (offset > (queues.get(id) ?? -1)) this.#tables.changed(this, [key]);
           queues.set(id, offset);
-  - file: reference-impl/broker/offsets/offset-table.ts
-    from: |-
-      this.commit(group, topic, queueId, offset);
-          this.#tables.changed(this, [`${topic}@${group}`]);
-    to: this.commit(group, topic, queueId, offset);
 noticedBy:
   - offset-set-back-survives-restart
