@@ -39,7 +39,7 @@ Feature: Replication of consumer offsets
   Rule: A master keeps an offset that has been set back, although no other offset has changed since
 
     @id:offset-set-back-survives-restart
-    Scenario: an idle group keeps the earlier offset that an operator has set when the master is killed after a flush
+    Scenario: an offset that an operator has set back is flushed, and survives a kill of the master
       Given brokers with the settings
         | flushConsumerOffsetInterval | 1000 |
       And an ASYNC_MASTER with a slave, new brokers, with traffic

@@ -1,3 +1,4 @@
+import { writeFastjson } from '../../../../reference-impl/base/fastjson-writer.ts';
 import { parseFastjson } from '../../../../reference-impl/base/fastjson.ts';
 import { parseAllProperties } from '../../../../reference-impl/config/properties.ts';
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
@@ -81,8 +82,7 @@ function fieldFaults(wanted: unknown, seen: unknown, path: readonly string[]): s
 
 function valueText(value: unknown): string {
   if (value === undefined || value === null) return 'absent';
-  if (typeof value !== 'object') return `"${value as string}"`;
-  return JSON.stringify(value, (_key, member: unknown) => (typeof member === 'bigint' ? String(member) : member));
+  return typeof value === 'object' ? writeFastjson(value) : `"${value as string}"`;
 }
 
 function codeName(code: number): string {

@@ -40,6 +40,7 @@ export async function assertLeaveOnePeriodApart(
     if (!(await syncStateSetNames(trial)).includes(slave.name))
       throw new Inconclusive(`${slave.name} left the SyncStateSet before it was paused.`);
     await trial.cluster.hit(slave, 'paused');
+    // A slave that is still falling behind can miss one check. The time between the two removals is asserted anyway.
     const dueMs = Date.now() + limitMs + periodMs + reportMs + (fallBehind === undefined ? 0 : periodMs);
     const [leftMs] = await Promise.all([leftAtMs(trial, slave, dueMs), fallBehind?.()]);
     times.push(leftMs);
