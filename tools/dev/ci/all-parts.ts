@@ -1,3 +1,4 @@
+import { matchesGlob } from 'node:path';
 import { staticChecks } from './checks.ts';
 import { commandPart, type TestJob, nodeOptions, type TestPart } from './part.ts';
 import { labDefectJob, type ExpectedStepFailure, plantedDefectJob, scenarioPart } from './scenario-jobs.ts';
@@ -35,10 +36,19 @@ const unit: TestPart = {
     ),
 };
 
+/** The tests of code that runs only beside real or simulated servers, but in the test's own process. */
+const componentTests = [
+  'reference-impl/simulation/*/simulation.system.test.ts',
+  'tools/lab/{actions,cluster,network}/**/*.system.test.ts',
+  'tools/lab/{machine/processes,targets/command}.system.test.ts',
+  'tools/lab/{assertions,audit}/**/*.long.test.ts',
+];
+const isComponentTest = (file: string) => componentTests.some((pattern) => matchesGlob(file, pattern));
+
 const coverage: TestPart = {
   name: 'coverage',
-  title: 'unit and golden tests, with the coverage thresholds of .c8rc.json',
-  items: testFiles('unit'),
+  title: 'unit, golden and component tests, with the coverage thresholds of .c8rc.json',
+  items: [...testFiles('unit'), ...[...testFiles('system'), ...testFiles('long')].filter(isComponentTest)],
   jobs(files): TestJob[] {
     // A rerun of only some files cannot reach the coverage thresholds, so it runs without coverage.
     if (files.length < coverage.items.length) return [...unit.jobs(files)];
@@ -94,7 +104,7 @@ const packaged: TestPart = {
 const long: TestPart = {
   name: 'long',
   title: 'long tests on the reference server',
-  items: testFiles('long').filter((file) => !isOfPackage(file) && !isSearch(file)),
+  items: testFiles('long').filter((file) => !isOfPackage(file) && !isSearch(file) && !isComponentTest(file)),
   jobs: oneJobPerFile,
 };
 
@@ -189,7 +199,7 @@ export const testCommands = {
     ...staticChecks,
     coverage,
     packaged,
-    system,
+    { ...system, items: system.items.filter((file) => !isComponentTest(file)) },
     long,
     defects,
     drill,
