@@ -149,7 +149,7 @@ test('startCluster() rejects invalid options with the reason and a suggestion', 
       { config: { broker: { minInSyncReplica: 2 } } },
       /config\.broker\.minInSyncReplica: .*Did you mean minInSyncReplicas\?/,
     ],
-    [{ config: { broker: { listenPort: 1 } } }, /listenPort cannot be set here/],
+    [{ config: { broker: { listenPort: 1 } } }, /listenPort=1: the lab assigns this key/],
     [{ log: () => assert.fail('no space left') }, /The log callback threw: no space left/],
   ] as const;
   const tried = wrong.map(([options, message]) => assert.rejects(startCluster(options), { message }));

@@ -92,11 +92,11 @@ for (const [line, said] of mistyped)
 test('closing stdout early, as head does, causes no error', onlyInFullRun, async () => {
   const files = ['configs/samples/production', '--plan', 'rolling-restart', '--from', 'reference:new'];
   const args = ['rehearse', ...files, '--dry-run', '--name', `test-unread-${process.pid}`];
-  const run = startCommand(['tools/cli/switchlab.ts', ...args], { expectsInconclusive: true });
+  const run = startCommand(['tools/cli/switchlab.ts', ...args]);
   run.stdout.destroy();
   const { exitCode, stderr } = await run;
   rmSync(path.join(projectRoot, 'test-results', `test-unread-${process.pid}`), { recursive: true, force: true });
-  assert.deepEqual([exitCode, stderr], [2, '']);
+  assert.deepEqual([exitCode, stderr], [0, '']);
 });
 
 test('arguments are passed to the command unchanged', async () => {
@@ -115,8 +115,8 @@ test("the global --output option sets the folder for a command's results", onlyI
   const files = ['--plan', 'nameservers-one-by-one', 'configs/samples/production-4.9', '--from', 'reference:old'];
   const output = ['--name', 'tried', '--output', folder.path];
   const args = ['tools/cli/switchlab.ts', 'rehearse', ...files, '--dry-run', ...output];
-  const { exitCode, stderr } = await startCommand(args, { expectsInconclusive: true });
-  assert.equal(exitCode, 2, stderr);
+  const { exitCode, stderr } = await startCommand(args);
+  assert.equal(exitCode, 0, stderr);
   for (const file of ['runbook.html', 'steps.json']) assert.ok(existsSync(path.join(folder.path, 'tried', file)), file);
 });
 

@@ -45,7 +45,7 @@ test('options that npm shares with Switchlab, such as --dry-run, work without --
   const steps = await npmRun('rehearse configs/samples/production-4.9 --dry-run -- --from reference:old');
   assert.equal(steps.exitCode, 2, steps.stderr);
   assert.match(steps.stdout, /^Result: [^]*dry\s+run/m);
-  const doctor = await npmRun('doctor configs/samples/production --json');
+  const doctor = await npmRun('doctor configs/samples/production --json -- --version 5.5.1');
   assert.equal((JSON.parse(doctor.stdout) as { schema: number }).schema, 1);
   const offline = await npmRun('conformance --offline -- features/none --target apache:latest');
   assert.match(offline.stderr, /--offline prevents downloading it/);
@@ -55,7 +55,7 @@ test('options that npm shares with Switchlab, such as --dry-run, work without --
 
 test('settings in .npmrc are not mistaken for command-line options', onlyInFullRun, async () => {
   const npmrc = 'host=example.com\nhosts-by-folder = true\nstrict\njson=true\noffline=true\n';
-  const { exitCode, stdout, stderr } = await npmRun('doctor configs/samples/production', npmrc);
+  const { exitCode, stdout, stderr } = await npmRun('doctor configs/samples/production -- --version 5.5.1', npmrc);
   assert.deepEqual([exitCode, stderr], [0, '']);
   assert.doesNotMatch(stdout, /^\{/);
 });
