@@ -19,5 +19,5 @@ searched: 2026-12-31
 shows:
   - log: 'destroy mapped file\[REF:[1-9]\d*\] \S+/commitlog/0*([1-9]\d*) Failed[^]*Failed to find an epochEntry to match nextTransferFromWhere \1\b'
     failure:
-      - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
+      - { kind: timeout, fields: { lacks: sync-state-set } }
 note: The search saw it once, on an earlier patched build. The cause is read from that run's logs and from unpatched code, and was not proven by removing it.

@@ -33,11 +33,11 @@ shows:
     steps: [the cluster recovers once all faults are cleared]
     log: &refused 'Failed to find a consistent point between masterEpoch:\[EpochEntry\{epoch=1, startOffset=[1-9]'
     failure:
-      - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
+      - { kind: timeout, fields: { lacks: sync-state-set } }
     sometimes: true
   - log: *refused
     failure:
-      - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
+      - { kind: timeout, fields: { lacks: sync-state-set } }
       - { kind: timeout, id: [replica-logs-equal] }
   # The slave refuses the master's epoch, because it still has that epoch with its true start.
   - log: 'EpochEntry\{epoch=(\d+), startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=\1, startOffset=(?!\2,)'

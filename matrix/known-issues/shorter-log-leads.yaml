@@ -19,7 +19,7 @@ ownServer: >-
   After a power loss, restores its log before it leads (reference-impl/broker/role/power-loss-recovery.ts).
 cause: >-
   A master that lost unflushed messages with its power stays master if it returns before an election. An election compares only the
-  offsets of the last heartbeats. In both cases, the slaves truncate their logs to the master's.
+  offsets of the last heartbeats, so it can choose a slave that has lost messages in the same way. In both cases, the slaves truncate their logs to the master's.
 analysis:
   history:
     - Master A acknowledges messages that slave B has too, and loses power before it flushes them.
@@ -37,6 +37,11 @@ shows:
     settings: {}
     failure:
       - { kind: violation, check: [no-acknowledged-loss, timer-delivered, committed-delivered, pop-delivered] }
+  # The shorter log is that of a slave, which is elected.
+  - loses:
+      traits: [tail, erased-on-successor]
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss, given-out-stays] }
   - in: search
     failure: [{ check: [no-acknowledged-loss, timer-delivered, committed-delivered] }]
     logs: [The log is truncated]

@@ -30,6 +30,10 @@ shows:
       # A consumer may have received a message before it was lost.
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays] }
     sometimes: true
+  - loses:
+      traits: [tail, erased-on-successor]
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss, given-out-stays] }
   # A slave, or a master that has just been one, loses the end of its log, and leads without copying it again.
   - in: search
     failure: [{ check: [one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]

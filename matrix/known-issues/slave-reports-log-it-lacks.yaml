@@ -44,7 +44,7 @@ shows:
   # With an older log, the slave joins and leaves again at every attempt.
   - log: 'no need to truncate files, truncate offset is (\d+), max physical offset is (\d+)[^]{0,20000}?SLAVE: \2 MASTER: \1\b'
     failure:
-      - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
+      - { kind: timeout, fields: { lacks: sync-state-set } }
       - { kind: timeout, id: [replicas-compared] }
   - in: search
     failure: [{ check: [recovery], id: [sync-state-set, writes] }, { check: [replica-log, replica-queues] }]

@@ -48,7 +48,7 @@ shows:
       - { kind: timeout, id: [in-sync-state-set] }
   - log: *accepted
     failure:
-      - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
+      - { kind: timeout, fields: { lacks: sync-state-set } }
   - in: search
     failure: [{ check: [recovery], id: [sync-state-set] }, { check: [replica-log], id: [behind] }]
     logs: ['Begin to change to slave(?:(?!Change ha to master success)[^])*HAService receive new connection']

@@ -93,6 +93,11 @@ export const lossTraitNames = [
    * message.
    */
   'copy-discarded',
+  /**
+   * The next master lost power when it may not have flushed the lost message yet, while the broker that had
+   * acknowledged the message kept its copy.
+   */
+  'erased-on-successor',
   /** Another broker became master after the lost message was acknowledged. */
   'former-master',
   /** The master serves none of the acknowledged messages of the lost message's queue. */

@@ -50,7 +50,9 @@ function classOf(
   });
   const name = fates.get('k')!.class;
   assert.equal(violations.length, name === 'allowed' ? 0 : 1);
-  return violations[0]?.origins![0]!.traits!.includes('copy-discarded') ? `${name}, discarded` : name;
+  const traits = violations[0]?.origins![0]!.traits ?? [];
+  if (traits.includes('erased-on-successor')) return `${name}, erased on the successor`;
+  return traits.includes('copy-discarded') ? `${name}, discarded` : name;
 }
 
 const powerLoss = fault(first, 'power-loss');
@@ -63,6 +65,22 @@ test('a power loss allows a loss only if every in-sync copy lost power', () => {
   assert.equal(classOf(95_000, [...powerLoss, ...fault(second, 'power-loss'), failover], allAck), 'allowed');
   assert.equal(classOf(85_000, [...powerLoss, ...fault(second, 'power-loss'), failover], allAck), 'lost');
   assert.equal(classOf(95_000, [record(90_000, first, 1, first), ...powerLoss], allAck), 'allowed');
+});
+
+test('a successor’s power loss accounts only for what it may not have flushed, and the master kept', () => {
+  const slaveFirst = [...fault(second, 'power-loss'), ...fault(first, 'killed'), failover];
+  const erased = 'lost, erased on the successor';
+  const flushing = { ...allAck, flushDiskType: 'SYNC_FLUSH' };
+  assert.deepEqual(
+    [95_000, 85_000].map((ms) => classOf(ms, slaveFirst, allAck)),
+    [erased, 'lost'],
+  );
+  assert.deepEqual(
+    [99_000, 95_000].map((ms) => classOf(ms, slaveFirst, flushing)),
+    [erased, 'lost'],
+  );
+  const blackout = [...powerLoss, ...fault(second, 'power-loss'), failover];
+  assert.equal(classOf(99_000, blackout, allAck, { tolerance: { of: 'nothing' } }), 'lost');
 });
 
 test('a slave that left the SyncStateSet between the last poll and a power loss need not have a copy', () => {

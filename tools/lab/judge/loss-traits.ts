@@ -1,6 +1,7 @@
 // Describes how each message was lost, from the timeline and the messages that survive around it.
 import { type LossTrait, lossTraitNames } from '../../base/failure.ts';
-import { LossAllowances } from './allowance.ts';
+import { LossAllowances, replicationLagMs } from './allowance.ts';
+import { windowCoversSend } from './dropped-copies.ts';
 import { faultPeriods } from './history/fault-periods.ts';
 import { type SendReceipt, physicalOffsetOf, storingBrokerName } from './history/ledger.ts';
 import { wasInSync, masterTerms, controllerRecordsOfGroup, masterTermIndexAt } from './history/master-terms.ts';
@@ -48,6 +49,7 @@ function traitsAmong(
     const broker = storingBrokerName(send, brokers) ?? terms.findLast(({ seenMs }) => seenMs <= send.sentMs)?.broker;
     const index = masterTermIndexAt(terms, broker, send.answeredMs);
     return {
+      broker,
       log: `${broker} ${index}`,
       queue: `${broker} ${index} ${send.topic} ${send.queueId}`,
       next: terms[index + 1],
@@ -75,8 +77,20 @@ function traitsAmong(
         event.atMs <= atMs &&
         atMs < event.atMs + aftermathMs,
     );
+  const isUnflushedBySettings = (broker: string | undefined, send: SendReceipt) =>
+    bySettings.periods.some(
+      (period) => period.event === 'power-loss' && period.broker === broker && windowCoversSend(period, send),
+    );
+  // A slave may have reported its last messages before it flushed them, whatever its settings are.
+  const isLastBeforePowerLoss = (broker: string, send: SendReceipt) =>
+    faults.some(
+      ({ servers, fault, fromMs, exitMs }) =>
+        fault === 'power-loss' &&
+        servers[0] === broker &&
+        windowCoversSend({ afterMs: fromMs - replicationLagMs, untilMs: exitMs! }, send),
+    );
   return (send, keptUntilMs) => {
-    const { log, queue, next } = termOf(send);
+    const { broker, log, queue, next } = termOf(send);
     const offset = physicalOffsetOf(send);
     const { answeredMs } = send;
     const has: Partial<Record<LossTrait, boolean>> = {
@@ -87,6 +101,10 @@ function traitsAmong(
         (answeredMs >= next.seenMs || isDisturbed(answeredMs)) &&
         wasInSync(records, next.broker, Math.min(answeredMs, next.seenMs - 1), next.seenMs - 1),
       'copy-discarded': bySettings.wasDiscarded(send, keptUntilMs),
+      'erased-on-successor':
+        next !== undefined &&
+        (isUnflushedBySettings(next.broker, send) || isLastBeforePowerLoss(next.broker, send)) &&
+        !isUnflushedBySettings(broker, send),
       'outlived-faults': keptUntilMs !== Infinity && keptUntilMs > lastEventMs,
       'former-master': next !== undefined,
     };

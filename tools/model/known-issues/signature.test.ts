@@ -60,7 +60,8 @@ test("an issue must explain every violation, and some issues apply only before t
   assert.deepEqual(issuesFor(await violated('given-out-stays', 'one-value-per-place')), [lone, unconfirmed]);
   assert.deepEqual(issuesFor(await violated('given-out-stays', 'exactly-once')), []);
   const inPhase = inAuditPhase('all servers restart', () => violate([violation('given-out-stays', '', [])]));
-  assert.deepEqual(issuesFor(await thrownBy(() => inPhase)), [lone]);
+  const afterPowerLoss = ['shorter-log-leads', 'slave-acknowledges-unflushed-data'];
+  assert.deepEqual(issuesFor(await thrownBy(() => inPhase)), [lone, ...afterPowerLoss]);
 });
 
 test('a wait is recognized by its id and fields, and does not explain an earlier violation', async () => {

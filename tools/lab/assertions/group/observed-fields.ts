@@ -1,5 +1,11 @@
 import { ConditionFailure, ignoreUnlessLabBug } from '../../../base/errors.ts';
 import type { FailureFields } from '../../../base/failure.ts';
+import type { GroupState } from '../../cluster/group-state.ts';
+
+/** What a group lacks, in the same fields for every step that waits for it. */
+export function lackingFields({ lacks, missing }: GroupState): FailureFields {
+  return lacks === undefined ? {} : { lacks, missing: missing[0]! };
+}
 
 /**
  * Awaits a check, and adds the state that `observe` then finds to its failure. Known issues are recognized by that

@@ -12,7 +12,7 @@ import { until } from '../../../base/waiting/until.ts';
 import { writePermissionBit } from '../../../model/cluster/snapshot.ts';
 import { describeNamesrvViews, replaceAddressesWithNames } from '../../trial/descriptions.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
-import { withObservedFields } from '../group/observed-fields.ts';
+import { lackingFields, withObservedFields } from '../group/observed-fields.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
 import { replicationLagMs } from '../../judge/allowance.ts';
@@ -25,19 +25,19 @@ export async function awaitGroupOnline(trial: Trial): Promise<void> {
   const { cluster, group, observe } = trial;
   const startedMs = Date.now();
   const isLate = (name: string) => cluster.process(name).state === 'ready to start';
-  const isUp = ({ stopped, missing }: GroupState) => stopped.every(isLate) && missing.length === 0;
+  const problemsOf = ({ stopped, missing }: GroupState) => [
+    ...stopped.filter((name) => !isLate(name)).map((name) => `${name} is not running`),
+    ...missing,
+  ];
   try {
     await until(
       'the group is online',
       () => cluster.stateOf(group),
-      isUp,
+      (state) => problemsOf(state).length === 0,
       { ...trial.within('online'), id: 'group-online' },
-      ({ stopped, missing, lacks }) => ({
-        seen: replaceAddressesWithNames(
-          trial,
-          listText([...stopped.filter((name) => !isLate(name)).map((name) => `${name} is not running`), ...missing]),
-        ),
-        fields: lacks === undefined ? undefined : { lacks, missing: missing[0]! },
+      (state) => ({
+        seen: replaceAddressesWithNames(trial, listText(problemsOf(state))),
+        fields: lackingFields(state),
       }),
     );
     if (trial.mode === 'dledger') await followOneLeader(trial);

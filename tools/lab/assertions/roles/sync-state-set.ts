@@ -8,7 +8,7 @@ import type { Trial } from '../../trial/trial.ts';
 import { ControllerRecordCheck } from '../controllers/controller-record.ts';
 import { syncRemovalRangeMs, scanIntervalMs, deadDetectionRangeMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
-import { withObservedFields } from '../group/observed-fields.ts';
+import { lackingFields, withObservedFields } from '../group/observed-fields.ts';
 import { observeBacklog } from './backlog-fields.ts';
 
 type Servers = readonly PlannedServer[];
@@ -28,11 +28,13 @@ function namesOf({ cluster, replicas }: Trial, identities: readonly ReplicaIdent
 }
 
 export async function awaitInSync(trial: Trial, members: Servers): Promise<void> {
-  await new TrialCondition(trial, 'in the SyncStateSet', members).until(`${textOf(members)} in the SyncStateSet`, {
+  const isMember = new TrialCondition(trial, 'in the SyncStateSet', members);
+  const joined = isMember.until(`${textOf(members)} in the SyncStateSet`, {
     ...trial.within('online'),
     id: 'in-sync-state-set',
     expected: `the SyncStateSet contains ${textOf(members)}`,
   });
+  await withObservedFields(joined, async () => lackingFields(await trial.cluster.stateOf(trial.group)));
   await awaitListed(trial, members);
 }
 
