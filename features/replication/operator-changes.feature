@@ -6,7 +6,7 @@ Feature: An operator's changes to a topic in use
 
   Rule: A topic that is created again has only its new messages
 
-    @id:recreated-topic-after-failover
+    @id:recreated-topic-after-failover @gate
     Scenario: a new master serves the new messages of a recreated topic, and none of the deleted ones
       Given 2 replicas under an embedded controller, with traffic
       And every replica has the topic of the producers

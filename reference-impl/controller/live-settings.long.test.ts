@@ -34,6 +34,7 @@ class Leader implements AsyncDisposable {
     segmentBytes: 65_536,
     plausible: isDecodableEventBody,
   });
+  readonly #writes: Promise<void>[] = [];
   #stop: () => Promise<void> = () => Promise.resolve();
 
   /**
@@ -42,6 +43,12 @@ class Leader implements AsyncDisposable {
    */
   static async start(line: string, living: readonly string[] = ['1', '2']): Promise<Leader> {
     const leader = new Leader();
+    const persist = leader.#store.persist.bind(leader.#store);
+    leader.#store.persist = (ready) => {
+      const written = persist(ready);
+      leader.#writes.push(written);
+      return written;
+    };
     const config = controllerConfig({
       controllerDLegerGroup: 'g',
       controllerDLegerPeers: 'n0-127.0.0.1:9878',
@@ -99,8 +106,16 @@ class Leader implements AsyncDisposable {
   async pass(ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= 500) {
       this.clock.advance(Math.min(left, 500));
-      for (let i = 0; i < 3; i++) await new Promise(setImmediate);
+      await this.#settle();
     }
+  }
+
+  /** Waits until the controller has nothing left to write, since the disk takes real time. */
+  async #settle(): Promise<void> {
+    do {
+      await Promise.all(this.#writes.splice(0));
+      for (let i = 0; i < 3; i++) await new Promise(setImmediate);
+    } while (this.#writes.length > 0);
   }
 
   async ask(code: number, extFields: ExtFields, body = ''): Promise<ResponseInit> {

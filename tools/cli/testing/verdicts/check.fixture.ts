@@ -11,7 +11,7 @@ function outcomeOfJunit(xml: string) {
   return xml.includes('<error') ? 'undecided' : 'passed';
 }
 
-export function testVerdict(row: VerdictCase, options: TestOptions): void {
+export function testVerdict(row: VerdictCase, options: TestOptions = {}): void {
   const { command, when, outcome, says } = row;
   void test(`${command} is ${outcome} in all its outputs: ${when}`, options, async () => {
     const outputs = await withDir(({ path }) => row.run(path), { unsafeCleanup: true });

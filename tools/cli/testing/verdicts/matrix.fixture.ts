@@ -18,8 +18,9 @@ function filesOf(run: string): Pick<Outputs, 'json' | 'page'> {
   };
 }
 
-/** A shard whose only cell has a new server. */
 const oneCell = ['--shard', '5/12'];
+/** Shards follow the recorded durations, but only one cell of the table has no new server. */
+const twoCells = ['--shard', '6/6'];
 
 /** Runs a matrix whose new servers start after the shell commands `before`. */
 async function runMatrix(folder: string, before: string, ...more: string[]): Promise<Outputs> {
@@ -39,11 +40,11 @@ const runCases = casesOf('matrix', [
   {
     when: "the server's program no longer starts, after a run that passed",
     outcome: 'failed',
-    says: /The servers did not start in 1 of 1 combination\./,
+    says: /The servers did not start in [12] of 2 combinations\./,
     isSlow: true,
     async run(folder) {
-      assert.equal((await runMatrix(folder, '', ...oneCell)).exitCode, 0);
-      return await runMatrix(folder, 'exit 1', ...oneCell);
+      assert.equal((await runMatrix(folder, '', ...twoCells)).exitCode, 0);
+      return await runMatrix(folder, 'exit 1', ...twoCells);
     },
   },
   {

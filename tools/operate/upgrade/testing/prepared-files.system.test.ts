@@ -36,13 +36,15 @@ for (const host of ['a0', 'a1'])
     const page = String(written.get('runbook.md'));
     const between = (from: string, to: string) => page.slice(page.indexOf(from), page.indexOf(to));
     const cwd = path.join(folder.path, host);
+    const window = String(written.get('window.md'));
+    const functions = codeBlocksIn(window).filter((block) => /^mqadmin_\w+\(\)/m.test(block));
     const paste = async (text: string) => {
       const tasks = text.split(/^(?=- \[ \]|#)/m);
       const blocks = tasks
         .filter((task) => task.includes(`**On ${host}**`))
         .flatMap(codeBlocksIn)
         .filter((block) => !isServerCheck(block));
-      const script = blocks
+      const script = [...functions, ...blocks]
         .join('\n')
         .replaceAll(/^```.*/gm, '')
         .replaceAll(/(?<!-c )\/etc\/rocketmq\//g, './');
@@ -65,7 +67,7 @@ for (const host of ['a0', 'a1'])
     assert.match(await outdated(), /^FAIL: \.\/broker\.conf$/m);
     await prepare();
 
-    const atStart = settingsIn(await paste(String(written.get('window.md'))));
+    const atStart = settingsIn(await paste(window));
     assert.deepEqual(atStart, { ...upgraded, ...(host === 'a0' && { brokerPermission: '4' }) });
     assert.deepEqual(installed(), upgraded);
     await paste(String(written.get('rollback.md')));
