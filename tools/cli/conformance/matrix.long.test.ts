@@ -22,9 +22,12 @@ function matrix(t: TestContext, name: string, ...args: string[]) {
 
 const from = (found: Matrix, source: string) => found.lineUps[0]!.cells.filter((cell) => cell.source === source);
 
+/** The walks take longest, so they go to the first shards, and the last one has only cells. */
+const onlyCells = (shards: number) => ['--shard', `${shards}/${shards}`];
+
 test('an interrupted matrix run caches its finished cells, and the next run reuses them', async (t) => {
   // `--no-cache`, because an earlier run may have cached these cells under the same seed.
-  const first = matrix(t, `test-matrix-${process.pid}`, '--no-cache');
+  const first = matrix(t, `test-matrix-${process.pid}`, '--no-cache', ...onlyCells(9));
   createInterface({ input: first.run.stdout }).on('line', (line) => {
     if (line.startsWith('  pass ')) first.run.kill('SIGINT');
   });
@@ -39,7 +42,7 @@ test('an interrupted matrix run caches its finished cells, and the next run reus
   }
 
   // A budget of one second is too short to run any further cell.
-  const next = matrix(t, `test-matrix-next-${process.pid}`, '--budget', '1s');
+  const next = matrix(t, `test-matrix-next-${process.pid}`, '--budget', '1s', ...onlyCells(9));
   const { exitCode: code, stdout } = await next.run;
   assert.equal(code, 0, stdout);
   const after = readMatrix(next.folder)!;
@@ -48,7 +51,7 @@ test('an interrupted matrix run caches its finished cells, and the next run reus
   assert.deepEqual(from(after, 'played'), []);
 });
 
-const wrapped = ['--new', 'configs/targets/wrapped-reference.yaml', '--no-clients', '--no-cache', '--shard', '1/12'];
+const wrapped = ['--new', 'configs/targets/wrapped-reference.yaml', '--no-clients', '--no-cache', ...onlyCells(12)];
 
 for (const [old, guest] of [
   ['reference:new', 'reference:new'],
@@ -63,8 +66,6 @@ for (const [old, guest] of [
       found.lineUps.map((lineUp) => lineUp.guest),
       [guest],
     );
-    assert.deepEqual(
-      from(found, 'played').map(({ observed, documented }) => observed === documented),
-      [true],
-    );
+    const asDocumented = from(found, 'played').map(({ observed, documented }) => observed === documented);
+    assert.deepEqual(new Set(asDocumented), new Set([true]));
   });

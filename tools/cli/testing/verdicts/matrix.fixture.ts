@@ -18,9 +18,8 @@ function filesOf(run: string): Pick<Outputs, 'json' | 'page'> {
   };
 }
 
-const oneCell = ['--shard', '5/12'];
-/** Shards follow the recorded durations, but only one cell of the table has no new server. */
-const twoCells = ['--shard', '6/6'];
+/** The last shard has no walk, but a few short cells. Only one cell of the table has no new server. */
+const fewCells = ['--shard', '12/12'];
 
 /** Runs a matrix whose new servers start after the shell commands `before`. */
 async function runMatrix(folder: string, before: string, ...more: string[]): Promise<Outputs> {
@@ -33,18 +32,18 @@ const runCases = casesOf('matrix', [
   {
     when: 'the server behaves as documented',
     outcome: 'passed',
-    says: /The combination behaves as documented\./,
+    says: /combinations behave as documented\./,
     isSlow: true,
-    run: (folder) => runMatrix(folder, '', ...oneCell),
+    run: (folder) => runMatrix(folder, '', ...fewCells),
   },
   {
     when: "the server's program no longer starts, after a run that passed",
     outcome: 'failed',
-    says: /The servers did not start in [12] of 2 combinations\./,
+    says: /The servers did not start in \d of \d combinations\./,
     isSlow: true,
     async run(folder) {
-      assert.equal((await runMatrix(folder, '', ...twoCells)).exitCode, 0);
-      return await runMatrix(folder, 'exit 1', ...twoCells);
+      assert.equal((await runMatrix(folder, '', ...fewCells)).exitCode, 0);
+      return await runMatrix(folder, 'exit 1', ...fewCells);
     },
   },
   {
