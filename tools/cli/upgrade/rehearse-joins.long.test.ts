@@ -64,7 +64,8 @@ async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
     writeFileSync(place, propertiesText(config));
   }
   const before = fileFingerprints(folder.path);
-  const more = ['--from', from, '--profile', 'compressed', '--json'];
+  // `round-trip.long.test.ts` has a failover after every built-in plan.
+  const more = ['--from', from, '--profile', 'compressed', '--no-failover', '--json'];
   const { run, results } = rehearse(t, folder.path, { plan, stores: {} }, { more, wayBack: true });
   const { exitCode, all, stdout } = await run;
   assert.equal(exitCode, 2, all);

@@ -18,7 +18,7 @@ switchlab=../unpacked/switchlab
 trap '$switchlab cluster down' EXIT
 $switchlab doctor samples/production --version 5.5.1
 echo 'Caused by: java.lang.RuntimeException: Lock failed,MQ already started' | $switchlab explain - || test $? = 1
-$switchlab rehearse samples/production-4.9 --plan nameservers-one-by-one --from reference:old --no-way-back --json > rehearsal.json || test $? = 2
+$switchlab rehearse samples/production-4.9 --plan nameservers-one-by-one --from reference:old --no-way-back --no-failover --json > rehearsal.json || test $? = 2
 $switchlab cluster up
 timeout --preserve-status -s INT 15 $switchlab watch 127.0.0.1:9876 --json > watch.ndjson
 $switchlab conformance features/compatibility/table.feature --json > report.json`;
