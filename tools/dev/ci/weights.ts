@@ -16,10 +16,10 @@ export const heavyFileWeights: Readonly<Record<string, number>> = {
   '**/*.apache.test.ts': jobWeights.core,
   // These files run several clusters at a time.
   'tools/lab/upgrade/scenarios/round-trip.long.test.ts': jobWeights.machine,
-  '**/entrance.long.test.ts': jobWeights.machine,
+  '**/{cells,entrance}.long.test.ts': jobWeights.machine,
   '**/harms/live/*': jobWeights.machine,
-  // These files run three or more clusters at a time.
-  '**/{cells,scenario-mistakes}.long.test.ts': jobWeights.core + jobWeights.cluster,
+  // This file runs three clusters at a time.
+  '**/scenario-mistakes.long.test.ts': jobWeights.core + jobWeights.cluster,
   // This file runs two clusters at a time.
   'tools/suite/planted/statements.long.test.ts': 2 * jobWeights.cluster,
   // Simulations use virtual time, so they never wait.
