@@ -5,7 +5,7 @@ import { labDefectJob, type ExpectedStepFailure, plantedDefectJob, scenarioPart 
 import { isSlowTestFile } from './slow-files.ts';
 import { testFiles } from './test-files.ts';
 import { oneJobPerFile, createTestFilesJob } from './test-jobs.ts';
-import { testFileWeight, jobWeights } from './weights.ts';
+import { heaviestFirst, jobWeights } from './weights.ts';
 
 const java = ['java', 'mvn'] as const;
 const isOfPackage = (file: string) => file.startsWith('tools/dev/package/');
@@ -104,7 +104,9 @@ const packaged: TestPart = {
 const long: TestPart = {
   name: 'long',
   title: 'long tests on the reference server',
-  items: testFiles('long').filter((file) => !isOfPackage(file) && !isSearch(file) && !isComponentTest(file)),
+  items: heaviestFirst(
+    testFiles('long').filter((file) => !isOfPackage(file) && !isSearch(file) && !isComponentTest(file)),
+  ),
   jobs: oneJobPerFile,
 };
 
@@ -167,10 +169,7 @@ const scenarios = scenarioPart({
 const apacheTests: TestPart = {
   name: 'apache-tests',
   title: 'test files that start a JVM',
-  // A job that needs the whole machine comes first, so that no core is idle while it waits for its turn.
-  items: testFiles('apache').sort(
-    (a, b) => Number(testFileWeight(b) === jobWeights.machine) - Number(testFileWeight(a) === jobWeights.machine),
-  ),
+  items: heaviestFirst(testFiles('apache')),
   jobs: (files) => oneJobPerFile(files, { minutes: 30 }),
 };
 

@@ -37,3 +37,9 @@ export const heavyFileWeights: Readonly<Record<string, number>> = {
 export function testFileWeight(file: string): number {
   return Object.entries(heavyFileWeights).find(([pattern]) => matchesGlob(file, pattern))?.[1] ?? jobWeights.cluster;
 }
+
+/** Jobs start in order, so cores would be idle whenever a heavy job waited for lighter ones to end. */
+export function heaviestFirst(files: readonly string[]): string[] {
+  // The difference of two infinite weights is NaN, which `sort` takes for equality.
+  return files.toSorted((a, b) => testFileWeight(b) - testFileWeight(a));
+}
