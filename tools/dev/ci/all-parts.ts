@@ -107,7 +107,7 @@ const long: TestPart = {
   items: heaviestFirst(
     testFiles('long').filter((file) => !isOfPackage(file) && !isSearch(file) && !isComponentTest(file)),
   ),
-  jobs: oneJobPerFile,
+  jobs: (files) => oneJobPerFile(files, { minutes: 30 }),
 };
 
 const searches: TestPart = {

@@ -33,13 +33,18 @@ const earlierWaits: Partial<Record<HarmName, RegExp>> = {
   'writes stop': /messages (of the workload )?are acknowledged|acknowledges new messages|the program exits/,
 };
 
-/** @param args the command of the runner */
-export function testLiveCells(runner: RunnerName, args: readonly string[]): void {
+/** A rehearsal repeats each failure that it finds in its last phase. */
+const timeout = 15 * 60_000;
+
+/**
+ * @param args the command of the runner
+ * @param concurrency most cells wait for deadlines, but on a busy machine a late message is only undecided
+ */
+export function testLiveCells(runner: RunnerName, args: readonly string[], concurrency = 5): void {
   const servers = harmfulServers().filter(({ name }) => !(name in inapplicable[runner]));
-  // The cells mostly wait for deadlines.
-  void suite(runner, { concurrency: 5 }, () => {
+  void suite(runner, { concurrency }, () => {
     for (const server of servers)
-      void test(`${runner} fails if ${server.name}`, async () => {
+      void test(`${runner} fails if ${server.name}`, { timeout }, async () => {
         await using output = await temporaryFolder();
         const env = { [bundleFolderEnvVariable]: await buildChangedServer(server) };
         const { exitCode, all } = await runCommand(args, output.path, env);

@@ -1,4 +1,4 @@
 import { commandLines } from '../commands.fixture.ts';
 import { testLiveCells } from '../live.fixture.ts';
 
-testLiveCells('--program', commandLines.program);
+testLiveCells('--program', commandLines.program, 3);
