@@ -5,6 +5,7 @@ import { temporaryHome } from '../../access/accounts/home.fixture.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { testVariants } from '../../base/full-run.fixture.ts';
+import { ResponseCode } from '../../remoting/codes.ts';
 import { startTestBroker } from '../test-broker.fixture.ts';
 import { type RecordedAclExchange, readAclExchanges, replayer } from './recorded.fixture.ts';
 
@@ -21,6 +22,11 @@ function withoutSecret({ code, remark, body }: RecordedAclExchange['answer']): u
   return [code, remark?.replace(/(?<=secretKey=)\S+/, '***'), body === undefined ? undefined : JSON.parse(body)];
 }
 
+/** Makes a suspended pull time out. During any other request a fast clock would time out the wait for the disk. */
+function tickingDuringPull(clock: ManualClock, { answer }: RecordedAclExchange) {
+  return answer.code === ResponseCode.PULL_NOT_FOUND ? setInterval(() => clock.advance(1000), 5) : null;
+}
+
 const releases = [
   ['old', '4.9.7'],
   ['new', '5.3.2'],
@@ -30,9 +36,6 @@ for (const [release, version] of testVariants(releases)) {
   test(`${release}: ACL 1.0 accounts are enforced and updated as in Apache RocketMQ ${version}`, async (t) => {
     using home = temporaryHome(files);
     const clock = new ManualClock(Date.now());
-    // Advance the clock so that suspended pulls time out.
-    const ticking = setInterval(() => clock.advance(1000), 5);
-    t.after(() => clearInterval(ticking));
     const config = { aclEnable: true, rocketmqHome: home.path, brokerClusterName: 'LabCluster' };
     await using broker = await startTestBroker(release, config, undefined, silentLog, clock);
     const play = replayer(t, broker.address);
@@ -44,6 +47,7 @@ for (const [release, version] of testVariants(releases)) {
         home.write(edit.file, edit.content);
         clock.advance(5000);
       }
+      using _ticking = tickingDuringPull(clock, recorded);
       assert.deepEqual(withoutSecret(await play(recorded)), withoutSecret(answer), name);
     }
   });
