@@ -237,6 +237,7 @@ Feature: Faults that any implementation of the protocol must survive
       And the second replica comes back
       And the second replica has caught up
       And the scenario waits for 3 s
+      And every replica has the topic of the producers
       And every replica is in the SyncStateSet
       And the first replica is killed
       And the second replica is the master
