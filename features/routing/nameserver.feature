@@ -49,6 +49,7 @@ Feature: NameServers with and without controllers
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers
       And producers and consumers work
       And 2 controllers are killed
+      And the controllers have no leader
       When the master is killed
       Then no other replica becomes master
       When the killed controllers restart

@@ -355,13 +355,19 @@ broker-keeps-fixed-role:
       const { release, log, addressBook, defect, clock = systemClock, tls } = options;
 
 broker-stays-in-dledger-mode:
+  # The vote in `currterm` does not identify the leader: a follower votes for itself once its leader has stopped.
+  - file: reference-impl/broker/send/send-path.ts
+    from: if (refusal !== null) return this.#refuse(refusal);
+    to: |-
+      if (refusal !== null) return this.#refuse(refusal);
+      process.getBuiltinModule('node:fs').writeFileSync(`${broker.config.storePathRootDir}/took-sends`, '');
   - file: reference-impl/broker/create.ts
     from: const { release, log, addressBook, defect, clock = systemClock, tls } = options;
     to: |-
       const { storePathRootDir: root, listenPort, enableControllerMode } = options.config;
       const logFolder = systemDisk.list(root).find(({ name }) => name.startsWith('dledger-'))?.name;
       const selfId = logFolder?.slice('dledger-'.length);
-      const wasLeader = logFolder && systemDisk.readText(`${root}/${logFolder}/currterm`).includes(`voteLeader=${selfId}`);
+      const wasLeader = systemDisk.list(root).some(({ name }) => name === 'took-sends');
       if (enableControllerMode && logFolder && ($when)) {
         const member = { dLegerGroup: 'alone', dLegerSelfId: selfId, dLegerPeers: `${selfId}-127.0.0.1:${listenPort + 1}` };
         options = { ...options, config: { ...options.config, ...member, enableControllerMode: false, enableDLegerCommitLog: true } };
