@@ -10,6 +10,7 @@ Feature: Faults that any implementation of the protocol must survive
     @id:crashed-slave-returns-first
     Scenario: no message is lost when a slave returns from a power loss before its killed master does
       Given a group under one controller, with traffic
+      And every replica has the topic of the producers
       And the scenario waits until 50 more messages are acknowledged
       When the controller is killed
       And the second replica loses power
@@ -66,6 +67,7 @@ Feature: Faults that any implementation of the protocol must survive
         | flushCommitLogLeastPages       | 100000 |
         | flushCommitLogThoroughInterval | 600000 |
       And a group under one controller, with traffic
+      And every replica has the topic of the producers
       And the scenario waits until 50 more messages are acknowledged
       And from now on the second replica is held before it stops copying from its former master
       When the first replica is killed

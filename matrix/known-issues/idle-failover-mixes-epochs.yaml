@@ -16,7 +16,8 @@ ownServer: >-
 cause: >-
   The epoch list rejects an entry that starts at the same offset as the last one. A new master with no newer messages therefore continues
   in the former master's epoch. If the former master has written unreplicated messages meanwhile, the lists still match. It then
-  truncates too little, and is considered in sync although its log contains different messages.
+  truncates too little, and is considered in sync although its log contains different messages. The same happens to the slave of a master
+  that has lost its whole last epoch in a power loss.
 upstream: 9942
 analysis:
   history:
@@ -66,6 +67,12 @@ shows:
       - { kind: violation, id: [replica-log-bytes] }
       # The same failure in older results.
       - { kind: assertion, id: [replica-log-bytes] }
+    sometimes: true
+  # The master is elected again with an empty log, and its slave keeps the log that the master has lost.
+  - scenarios: [lone-master-loses-power]
+    log: 'epoch=(?!1,)\d+, startOffset=0, \S+ is not bigger than lastEntry EpochEntry\{epoch=1, startOffset=0,'
+    failure:
+      - { kind: violation, check: [acknowledged-in-sync-replicas] }
     sometimes: true
   # A new master could not record its epoch, because the last one was empty.
   - in: search

@@ -18,6 +18,7 @@ cause: >-
   A send checks the broker's role twice. If the broker becomes a slave in between, the first check accepts the message, and the second
   concludes that no slave has to confirm it. If the message is appended after the broker has begun to copy from the new master, the logs
   diverge. The broker logs "master pushed offset not equal" and rejoins the SyncStateSet. Once elected, it loses everything after that point.
+  The other replica may then be unable to rejoin, because the offset to which it must truncate lies inside one of its messages.
 analysis:
   history:
     - A is master, and admits a message.
@@ -62,6 +63,12 @@ shows:
       acknowledged: { from: 'Begin to change to master.*new Epoch:2\b', to: '$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, order-within-queue] }
+    sometimes: true
+    despiteFix: true
+  - scenarios: [replaced-while-locking]
+    log: 'offset \d+ is not align, truncate failed'
+    failure:
+      - { kind: timeout, fields: { lacks: sync-state-set } }
     sometimes: true
     despiteFix: true
   - log: master pushed offset not equal

@@ -22,7 +22,7 @@ proof:
 sometimes: true
 shows:
   # In the idle failover that also logs this line, both epochs start at the same offset.
-  - scenarios: [truncate-into-common-epoch, truncate-overlapping-epochs]
+  - scenarios: [truncate-into-common-epoch, truncate-overlapping-epochs, both-replicas-lose-power]
     steps: [all replicas have the same epochs and the same log]
     log: 'startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=\d+, startOffset=(?!\1,)\d+,'
     failure:

@@ -58,6 +58,14 @@ test('a running broker missing from a route is a gap, but a killed broker is not
   assert.deepEqual(routeGaps([both, replaced, listed(50_000, second)], 5_000), []);
 });
 
+test('a NameServer that starts slowly has not dropped the brokers that it listed before its restart', () => {
+  const gapsAfterStartOf = (process: string) => {
+    const started: TimedEvent = { kind: 'process', atMs: 40_000, process, what: 'started' };
+    return routeGaps([listed(1_000, first, second), started, listed(50_000, first)], 5_000).length;
+  };
+  assert.deepEqual(['namesrv-0', 'namesrv-1'].map(gapsAfterStartOf), [0, 1]);
+});
+
 test('a stall of the lab excuses only a gap that follows it, until the next registration', () => {
   const history = [listed(1_000, first, second), listed(50_000, first), listed(60_000, first, second)];
   const violationsWithStallAt = (atMs: number) =>

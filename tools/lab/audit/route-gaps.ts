@@ -36,7 +36,8 @@ const registrationMs = 35_000;
  * @param calmMs for how long a fault, a start or a role change explains a gap
  */
 export function routeGaps(history: readonly TimedEvent[], calmMs: number): RouteGap[] {
-  const listed = new Map<string, Set<string>>();
+  /** The brokers that each NameServer has listed, by group. */
+  const listed = new Map<string, Map<string, Set<string>>>();
   const open = new Map<string, RouteGap>();
   const gaps: RouteGap[] = [];
   const lasting = new Set<string>();
@@ -44,6 +45,8 @@ export function routeGaps(history: readonly TimedEvent[], calmMs: number): Route
   for (const event of history) {
     if (event.kind !== 'route') {
       disturbedMs = event.atMs;
+      // A NameServer begins with no routes, however long it takes to start.
+      if (event.kind === 'process' && event.what === 'started') listed.delete(event.process);
       if (event.kind === 'process' || event.kind === 'link' || event.kind === 'fault') {
         const { place, lasts } = eventFaultEffect(event);
         if (lasts) lasting.add(place);
@@ -57,8 +60,9 @@ export function routeGaps(history: readonly TimedEvent[], calmMs: number): Route
     }
     const { namesrv, group, atMs } = event as TimedEvent<RouteEvent>;
     const now = new Set([event.master, ...event.slaves].filter((name) => name !== null));
-    const before = listed.get(`${namesrv} ${group}`) ?? new Set();
-    listed.set(`${namesrv} ${group}`, now);
+    const groups = listed.getOrInsert(namesrv, new Map());
+    const before = groups.get(group) ?? [];
+    groups.set(group, now);
     for (const broker of before) {
       if (now.has(broker) || lasting.size > 0 || atMs - disturbedMs < calmMs) continue;
       open.set(`${namesrv} ${broker}`, { namesrv, broker, fromMs: atMs, untilMs: Infinity });

@@ -3,4 +3,4 @@
  * older. Raise it when a check, the final audit or the default conditions of an upgrade plan's step change in a way
  * that can change a verdict.
  */
-export const judgeVersion = 7;
+export const judgeVersion = 8;

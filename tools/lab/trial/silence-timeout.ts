@@ -6,13 +6,12 @@ import type { FaultName } from '../faults/faults.ts';
 const silentFaults: ReadonlySet<FaultName> = new Set(['paused', 'disconnected', 'power-loss']);
 
 /**
- * The heartbeat timeout, if the wait may have to outlast it. That is so for a failover after the master fell silent,
- * and for a group that is to come online after a controller or the master did.
+ * The heartbeat timeout, if a wait may have to outlast it because the master or a controller has been silent. Apache's
+ * controller can be left watching a connection that a broker gave up meanwhile, and then misses that broker's end.
  */
-export function silenceTimeoutMs(cluster: Cluster, replica: PlannedServer, deadline: 'online' | 'switch'): number {
+export function silenceTimeoutMs(cluster: Cluster, replica: PlannedServer): number {
   const wasSilent = cluster.faults.all.some(
-    ({ name, wasMaster, server }) =>
-      silentFaults.has(name) && (wasMaster || (deadline === 'online' && server.role === 'controller')),
+    ({ name, wasMaster, server }) => silentFaults.has(name) && (wasMaster || server.role === 'controller'),
   );
   return wasSilent ? Number(cluster.configOf(replica).controllerHeartBeatTimeoutMills ?? 0) : 0;
 }
