@@ -19,10 +19,15 @@ cause: >-
 upstream: 9705
 references: [https://github.com/apache/rocketmq/issues/9705, https://github.com/apache/rocketmq/issues/5905]
 note: >-
-  It requires a host failure; a killed process loses nothing this way. In sync-flush-power-loss, 5.3.3 lost a topic and a group that were created
-  seconds earlier, and 5.5.1 did not. That fits the missing flush, but the result is published as unexplained.
+  It requires a host failure; a killed process loses nothing this way. In sync-flush-power-loss, 5.3.3 loses a topic and a group that were created
+  seconds earlier, and 5.5.1 does not.
 notReproduced: The lab's simulated power loss returns JSON tables to an earlier version, and never leaves them empty or half written. Emptying them by hand would stop the fixed releases too, and so prove nothing.
 shows:
+  - scenarios: [sync-flush-power-loss]
+    log: The power loss reverts \S+/config/(topics|subscriptionGroup)\.json\n
+    failure:
+      - { kind: violation, check: [operator-changes] }
+    sometimes: true
   - in: search
     failure: [{ check: [replica-topics] }, { check: [recovery], id: [exit, writes] }]
     logs: [The power loss reverts \S+/config/\w+\.json]

@@ -34,7 +34,7 @@ test('a failpoint fault is unsupported if the server has no failpoints, or lacks
   t.after(() => folder.cleanup());
   const arm = (env: Record<string, string>) => () =>
     faults[parseFaultName('held@append-copied')].arm!({
-      internals: realInternals({ name: 'one', env }),
+      internals: realInternals({ name: 'one', logFile: path.join(folder.path, 'one.log'), env }),
     } as FaultyServer);
   const install = (role: 'namesrv' | 'broker') =>
     instrumentProcess({ agent: null }, parseOneTarget('reference:new'), [role], path.join(folder.path, role));

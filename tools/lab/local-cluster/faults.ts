@@ -43,7 +43,7 @@ function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): Fa
   const kill = () => killLocalProcess(process);
   return {
     name: process.name,
-    internals: realInternals({ name: process.name, env: process.launch?.env ?? {} }),
+    internals: realInternals({ name: process.name, logFile: process.logFile, env: process.launch?.env ?? {} }),
     links: [],
     process: {
       kill,

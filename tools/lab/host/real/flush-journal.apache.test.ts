@@ -58,7 +58,9 @@ test('a power loss undoes the unforced writes of the last 30 s, in logs and in t
     ${write('1', 'new')} ${write('1', 'forced')} ${force('forced')}
     ${write('1', 'mixed')} ${force('mixed')} ${write('2', 'mixed')}`,
   );
-  discardUnflushed(folder.path, Number(/^\d+$/m.exec(output)![0]) + 30_000);
+  const reverted = discardUnflushed(folder.path, Number(/^\d+$/m.exec(output)![0]) + 30_000);
+  const names = reverted.map((file) => path.basename(file)).filter((name) => !name.endsWith('.bak'));
+  assert.deepEqual(names.sort(), ['epochs', 'mixed', 'new', 'term']);
   const expected = { [log]: 'ab\0\0', epochs: '2', 'epochs.bak': '1', term: '1', new: null, forced: 'F', mixed: 'F' };
   for (const [name, text] of Object.entries(expected))
     assert.equal(contents(folder.path, name), text, `${name}\n${output}`);

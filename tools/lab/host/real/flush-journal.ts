@@ -73,9 +73,9 @@ const segmentName = /^\d{20}$/;
  * only by moving its positions, so a commit log gets its old bytes back after the truncation point. Other lost bytes of
  * logs and queues become zeros.
  * @param stoppedMs when the disk stopped writing
+ * @returns the text files that have returned to an earlier version
  */
-export function discardUnflushed(folder: string, stoppedMs: number): void {
-  undoUnsyncedRewrites(folder, stoppedMs - writeBackMs);
+export function discardUnflushed(folder: string, stoppedMs: number): string[] {
   const journal = readFileSync(flushJournalPath(folder), 'utf8');
   for (const [file, position] of durableEnds(journal, stoppedMs - writeBackMs)) {
     if (!segmentName.test(path.basename(file)) || !existsSync(file)) continue;
@@ -86,6 +86,7 @@ export function discardUnflushed(folder: string, stoppedMs: number): void {
     const isSameFile = journal.lastIndexOf(`created ${file}\n`) < journal.lastIndexOf(`truncated ${file}\n`);
     if (isSameFile) restore(file, position, readFileSync(path.join(folder, path.basename(file) + copySuffix)));
   }
+  return undoUnsyncedRewrites(folder, stoppedMs - writeBackMs);
 }
 
 /** The position up to which each file is on disk. Files without a recent append are complete, and are omitted. */

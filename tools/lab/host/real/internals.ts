@@ -1,6 +1,6 @@
 // Controls the failpoints, disk and clock of a real process. The reference server reacts to files in its folder (see
 // `reference-impl/base/lab-faults.ts`). A JVM reacts to failpoint orders.
-import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Unsupported } from '../../../base/errors.ts';
 import { awaitFailpointReached } from '../../faults/failpoint-faults.ts';
@@ -21,7 +21,9 @@ import { markRewritesSynced } from './rewrite-journal.ts';
 
 const faultsFolderEnvVariable = 'SWITCHLAB_FAULTS';
 
-export function realInternals(server: RealServer): ProcessInternals {
+type LoggingServer = RealServer & { readonly logFile: string };
+
+export function realInternals(server: LoggingServer): ProcessInternals {
   const { name, env } = server;
   const faultsFolder = env[faultsFolderEnvVariable];
   const orders = env[failpointFolderEnvVariable];
@@ -52,7 +54,7 @@ export function realInternals(server: RealServer): ProcessInternals {
   return internals;
 }
 
-async function loseJvmPower(server: RealServer, process: Pick<FaultyProcess, 'silence'>): Promise<void> {
+async function loseJvmPower(server: LoggingServer, process: Pick<FaultyProcess, 'silence'>): Promise<void> {
   pointsOf(server, flushFailpointNames);
   const folder = server.env[failpointFolderEnvVariable]!;
   // Find out whether and when the disk stalled. The kernel cannot have written anything back since then.
@@ -60,7 +62,9 @@ async function loseJvmPower(server: RealServer, process: Pick<FaultyProcess, 'si
     statSync(failpointOrderFile(folder, point, 'hold'), { throwIfNoEntry: false }),
   );
   await process.silence();
-  discardUnflushed(folder, Math.min(...stalls.map((stall) => stall?.mtimeMs ?? Date.now())));
+  const reverted = discardUnflushed(folder, Math.min(...stalls.map((stall) => stall?.mtimeMs ?? Date.now())));
+  // The simulator logs the same line, and known issues look for it.
+  for (const file of reverted) appendFileSync(server.logFile, `The power loss reverts ${file}\n`);
 }
 
 /** The named failpoints that a JVM has. Throws `Unsupported` if the lab cannot control its disk. */

@@ -58,10 +58,10 @@ interface Rewrites {
 
 /**
  * Restores each replaced file to the contents that it had at `writtenBackMs`. No file is left empty or half written,
- * although that can happen on a real disk.
+ * although that can happen on a real disk. Returns the files that it has restored.
  */
-export function undoUnsyncedRewrites(folder: string, writtenBackMs: number): void {
-  if (!existsSync(journalIn(folder))) return;
+export function undoUnsyncedRewrites(folder: string, writtenBackMs: number): string[] {
+  if (!existsSync(journalIn(folder))) return [];
   const journal = readFileSync(journalIn(folder), 'utf8')
     .split(/^synced\n/m)
     .at(-1)!;
@@ -76,10 +76,13 @@ export function undoUnsyncedRewrites(folder: string, writtenBackMs: number): voi
       if (known.onDisk === undefined && known.mtimeMs > writtenBackMs) known.onDisk = known.previous;
     }
   }
+  const restored: string[] = [];
   for (const [file, { mtimeMs, onDisk }] of files) {
     const stats = statSync(file, { bigint: true, throwIfNoEntry: false });
     if (onDisk === undefined || Number(stats?.mtimeMs) !== mtimeMs) continue;
     if (onDisk === null) rmSync(file);
     else copyFileSync(versionsIn(folder) + onDisk, file);
+    restored.push(file);
   }
+  return restored;
 }
