@@ -62,8 +62,7 @@ export class OperatorChanges {
    * them.
    */
   async restore(): Promise<void> {
-    const { observer, group } = this.#trial;
-    const master = this.#reader((await observer.master(group)).address);
+    const master = this.#reader((await this.#trial.listedMaster()).address);
     const kept = this.#latest.map(async (change) =>
       this.#shows(change, await master.read(seededRecords[change.entry])),
     );

@@ -33,7 +33,7 @@ export class SlaveCopies {
   async compare(): Promise<RecordComparison[]> {
     const trial = this.#trial;
     const { observer, group, operator } = trial;
-    const { name, address } = await observer.master(group);
+    const { name, address } = await trial.listedMaster();
     const master = new AnswerReader(operator, address);
     const slaves = observer
       .running('broker')
