@@ -38,6 +38,8 @@ class Planted {
     this.given = given;
     this.hasRestarted = existsSync(startMarker);
     writeFileSync(startMarker, '');
+    // Replicas start together, so the third one may get a lower id and see no sign of the others.
+    this.hasThreeReplicas = /broker-a-2$/.test(process.cwd());
   }
 
   connected(peer: string, connection: object): void {
