@@ -48,6 +48,12 @@ shows:
     loses: { acknowledged: *later }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
+  # A former master restarts after a truncation, and leads. A queue then ends with entries that cannot be read.
+  - scenarios: [unclean-election-live, default-settings-loss]
+    log: 'truncate dirty files to \d+\n(?!.*no need to truncate)[^]*load consume queue[^]*Change ha to master success'
+    failure:
+      - { kind: timeout, fields: { lastError: BODY_MALFORMED } }
+    sometimes: true
   - log: 'truncate dirty files to[^]*truncate dirty files to'
     failure:
       - { kind: violation, check: [replica-queues], id: [gap, extra], fields: { topics: WorkloadQuiet, after: '(?!.*(queues|log) (missing|older)).*' } }

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
+import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
+import { failureOf, shortDeadline } from './failed-wait.fixture.ts';
 import { assertHoldsThroughout, until } from './until.ts';
 import { ConditionFailure, Inconclusive, ProcessExit } from '../errors.ts';
 import type { MachineLoad } from './load-aware-deadline.ts';
@@ -226,4 +228,10 @@ test('a defect of the lab ends a wait at once, and is neither a pass nor a failu
       { name: 'Inconclusive' },
     );
   }
+});
+
+test('a timeout records the code of the error that ended the last poll', async () => {
+  const refuse = () => Promise.reject(new SwitchlabError('BODY_MALFORMED', 'The queue ends early.'));
+  const failure = await failureOf(until('the queue is readable', refuse, () => true, shortDeadline));
+  assert.deepEqual(failure.kind === 'timeout' && failure.fields, { lastError: 'BODY_MALFORMED' });
 });

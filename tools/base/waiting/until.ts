@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { secondsText } from '../text/units.ts';
-import { errorText } from '../../../reference-impl/base/errors.ts';
+import { errorText, SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import {
   ConditionFailure,
   Inconclusive,
@@ -87,6 +87,7 @@ export async function until<T>(
   let allowedMs = deadlineMs;
   let last: string | null = null;
   let rejected: { readonly seen: T } | null = null;
+  let lastError: unknown;
   let isCutOff = false;
   for (;;) {
     try {
@@ -100,6 +101,7 @@ export async function until<T>(
       isCutOff = thrown instanceof DeadlineExceeded;
       if (!isCutOff) {
         last = errorText(thrown);
+        lastError = thrown;
         rejected = null;
       }
     }
@@ -111,8 +113,8 @@ export async function until<T>(
     if (deadline.leftMs() <= pollMs) {
       const seen = isCutOff ? (last === null ? unfinishedPollText : `${last} (${unfinishedPollText})`) : last;
       const text = `${what}: not within ${allowedMs / 1000} s${deadline.stretchText}. Last seen: ${seen}`;
-      const description =
-        last === null ? { seen: 'no poll returned in time' } : rejected && described(rejected.seen, describe);
+      const ofLastPoll = rejected === null ? describedError(lastError) : described(rejected.seen, describe);
+      const description = last === null ? { seen: 'no poll returned in time' } : ofLastPoll;
       const lastPoll = { last: String(seen), lastIsJson: rejected !== null && typeof rejected.seen !== 'string' };
       const wait: FailedWaitDetails = {
         condition: what,
@@ -183,6 +185,11 @@ export async function assertHoldsThroughout<T>(
 /** Calls `poll`, and converts a synchronous exception into a rejection. */
 async function startPoll<T>(poll: () => T | Promise<T>): Promise<T> {
   return await poll();
+}
+
+/** Known issues can match the code of the error with which the last poll ended. */
+function describedError(thrown: unknown): Description {
+  return thrown instanceof SwitchlabError ? { fields: { lastError: thrown.code } } : {};
 }
 
 function described<T>(seen: T, describe?: DescribePolledValue<T>): Description {
