@@ -49,4 +49,4 @@ note: >-
   The first affected release was derived from the source. So was the size of the loss: it is the headers' share of the last log file, and
   therefore grows with that file, and is larger for small messages. With recheckReputOffsetFromCq=true, 5.5.1 returned every message after the
   crash (scenario dledger-crash-with-recheck). The setting does not count as proved, because that scenario loses other messages when all
-  brokers restart afterwards. Those losses resemble dledger-leader-reuses-queue-offsets, but count as unexplained.
+  brokers restart afterwards. Some of those losses are dledger-leader-reuses-queue-offsets, and others are unexplained.

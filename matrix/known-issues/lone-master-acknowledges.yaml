@@ -112,4 +112,3 @@ note: >-
   The measured failovers have the losses on 5.5.1, with and without minInSyncReplicas=2. No network fault is needed: a slave that is
   elected closes its connection, possibly before the master learns of the election. Such an election can happen during a rollback.
 # The logs of a loss in rollback-of-plan/controllers-out-of-nameservers show that sequence, after heartbeats-skip-returning-controller.
-# That result is published as unexplained, because it does not record which broker lost the messages.

@@ -43,6 +43,5 @@ shows:
 sometimes: true
 note: >-
   The range of releases was derived from the source.
-  Without a slow disk, both-replicas-lose-power once lost the last three messages that the slave had acknowledged on 5.3.3, and two on 5.5.1. With a slow
-  disk, its last faults lost 41 messages on 5.3.3, and none when the slave flushed before each report (one run each). The two published results
-  stay unexplained, because they do not record what the slave had flushed.
+  Without a slow disk, both-replicas-lose-power can lose the last few messages that the slave has acknowledged. With a slow
+  disk, its last faults lost 41 messages on 5.3.3, and none when the slave flushed before each report (one run each).

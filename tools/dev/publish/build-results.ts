@@ -96,6 +96,7 @@ function outcomeText(result: RecordedResult): string {
   const parts = [
     ...(verdict === 'inconclusive' ? ['inconclusive'] : []),
     ...(verdict === 'fail' ? ['failed'] : []),
+    ...(isFromOlderChecks(result) ? ['older checks'] : []),
     ...harmOf(result),
     ...findings.map((finding) => `\`${finding}\``),
     ...(issues.length === 0 ? [] : [`also shows ${issues.map((id) => issueLinkFromDocs(id)).join(', ')}`]),

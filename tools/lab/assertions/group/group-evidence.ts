@@ -98,7 +98,9 @@ function trafficOf(group: Trial, sinceMs: number): Pick<TimelineReading, 'progre
     // Check consumer offsets only with elected masters. With fixed roles, consumers also read from slaves, which give
     // no guarantee about offsets.
     offsets:
-      roles === 'elected' ? activities.flatMap(({ offsets }) => offsets).filter((row) => row.brokerName === name) : [],
+      roles === 'elected' && !group.isCopyRefused
+        ? activities.flatMap(({ offsets }) => offsets).filter((row) => row.brokerName === name)
+        : [],
   };
 }
 

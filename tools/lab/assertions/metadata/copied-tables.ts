@@ -130,6 +130,8 @@ export class MetadataCopyCheck {
       throw new ConditionFailure(
         `${replica.name} should have ${areInLog ? 'all' : 'none'} of them without ${brokerAccountKey}, but ${text}.`,
       );
+    this.#trial.isCopyRefused = true;
+    this.#trial.leavesOut('the consumer offsets of a new master, because the slaves have no account to copy them');
   }
 
   async #missingFrom(server: PlannedServer): Promise<readonly string[]> {
