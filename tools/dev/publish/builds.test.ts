@@ -128,7 +128,7 @@ test('a build has the number of scenarios for each cause, and the command of a l
   assert.match(failing!, /Other known issues[^[]*\[silent-slave-stalls-sends\]\S* \(2\)\.\n/);
   assert.match(
     failing!,
-    /\| failed; \*\*lost data\*\* \| `npm run conformance -- killed-after-truncation --target 5\.5\.1 /,
+    /\| failed; older checks; \*\*lost data\*\* \| `npm run conformance -- killed-after-truncation --target 5\.5\.1 /,
   );
   assert.doesNotMatch(passing!, /known issue/i);
 });
@@ -136,7 +136,7 @@ test('a build has the number of scenarios for each cause, and the command of a l
 test('a known loss in one run does not hide an unexplained failure in another', () => {
   const runs = [runOf({}, lost), runOf({}, { verdict: 'fail' })];
   assert.match(summaryTable(publishedBuilds(hashes, runs))[2]!, /\| 1 \| 0 \| 0 \| 1 \| 0 \| 0 \| 1 \| 0 \|$/);
-  assert.match(pageOf(runs), /\| failed \| `npm run conformance -- master-replaced\/killed /);
+  assert.match(pageOf(runs), /\| failed; older checks \| `npm run conformance -- master-replaced\/killed /);
 });
 
 test('a cause that an audit only noted is listed', () => {

@@ -52,7 +52,7 @@ test('signatures refer to existing scenarios and steps, and no log pattern match
 });
 
 test('every id, check and field that an issue refers to is in the source of the lab', () => {
-  const files = globSync('tools/lab/**/*.ts', { cwd: projectRoot }).filter(
+  const files = globSync(['tools/lab/**/*.ts', 'tools/base/waiting/*.ts'], { cwd: projectRoot }).filter(
     (file) => !/\.(test|fixture)\.ts$/.test(file),
   );
   const source = files.map((file) => readFileSync(path.join(projectRoot, file), 'utf8')).join('\n');

@@ -39,7 +39,7 @@ class Planted {
     this.hasRestarted = existsSync(startMarker);
     writeFileSync(startMarker, '');
     // Replicas start together, so the third one may get a lower id and see no sign of the others.
-    this.hasThreeReplicas = /broker-a-2$/.test(process.cwd());
+    this.hasThreeReplicas = process.cwd().endsWith('broker-a-2');
   }
 
   connected(peer: string, connection: object): void {
