@@ -49,7 +49,7 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
   # A former master restarts after a truncation, and leads. A queue then ends with entries that cannot be read.
-  - scenarios: [unclean-election-live, default-settings-loss]
+  - scenarios: [unclean-election-live]
     log: 'truncate dirty files to \d+\n(?!.*no need to truncate)[^]*load consume queue[^]*Change ha to master success'
     failure:
       - { kind: timeout, fields: { lastError: BODY_MALFORMED } }
