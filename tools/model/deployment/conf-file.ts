@@ -36,6 +36,8 @@ export interface ConfFileFacts {
   readonly role: Role;
   /** The release that reads the file, such as `5.3.3`. */
   readonly version: string;
+  /** The release according to the container's image or the file's comment, whatever the options say. */
+  readonly release?: string | null;
   /** The release before the upgrade to `version`; absent unless an upgrade is being checked. */
   readonly from?: string;
   /** True if `from` was inferred from the input files, and the user has not confirmed it. */

@@ -54,9 +54,8 @@ export type DiscoveredConf = Pick<
   | 'workload'
   | 'start'
   | 'generatedBy'
+  | 'release'
 > & {
-  /** The release according to the container's image, or to the comment in a saved file. */
-  readonly release?: string | null;
   readonly host?: string;
 };
 
@@ -76,11 +75,11 @@ export function applyFileOptions(request: FileOptions, named: readonly Discovere
   const byFolder = hostsOfFolders(request, named);
   const contained = brokerContainerConfFiles(named);
   return named.map((file) => {
-    const { release = null, ...facts } = file;
+    const { release = null } = file;
     const host = hosts.of(file)?.value ?? file.host ?? containerHost(file.workload ?? null, isInSeveral);
     const target = versionFacts(versions.of(file), release);
     const bare = new ConfFile({
-      ...facts,
+      ...file,
       ...target,
       ...(request.from && (fromFacts(before.of(file), target.versionGiven) ?? impliedFrom(release, target.version))),
       host,

@@ -42,6 +42,24 @@ test('two windows move one group each, and a third has nothing to do', async () 
   assert.equal(resultOf(await dryRun([third.path], releases)).conclusion, 'nothing to do');
 });
 
+test('the second window knows a canary that has only configuration files, with or without --from', async () => {
+  await using second = await temporaryFolder();
+  await using third = await temporaryFolder();
+  const sample = path.join(presentCluster, '../production-4.9');
+  const upgraded = (run: DryRun) => stepsOf(run).flatMap(({ verb, servers }) => (verb === 'upgrade' ? servers : []));
+  filesAfterWindow(second.path, [sample], await dryRun([sample], { ...releases, group: ['broker-b'] }));
+
+  const rest = await dryRun([second.path], releases);
+  assert.deepEqual(upgraded(rest), ['broker-a-1', 'broker-a-0', 'broker-c-1', 'broker-c-0']);
+  assert.doesNotMatch(rest.printed, /does not recognize/);
+  const unnamed = await dryRun([second.path], { to: releases.to });
+  assert.deepEqual(upgraded(unnamed), upgraded(rest));
+  assert.match(unnamed.printed, /Which release do you run now/);
+
+  filesAfterWindow(third.path, [second.path], rest);
+  assert.equal(resultOf(await dryRun([third.path], { ...releases, goal: 'new-release' })).conclusion, 'nothing to do');
+});
+
 test('--group refuses an unknown group, and one that contradicts the plan', async () => {
   const run = (more: object) => dryRun([presentCluster], { ...releases, ...more });
   await assert.rejects(run({ group: ['broker-c'] }), /--group broker-c: your files have no such group/);

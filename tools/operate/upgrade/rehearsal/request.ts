@@ -153,18 +153,19 @@ export async function resolveRequest(
   const forThisRun = (target: Target) => (options.dryRun ? nonLaunchingTarget(target) : target);
   const inputs = namedInputs(given, options);
   const added = [...(options.add ?? [])];
+  const namedTo = options.to ?? (options.from?.startsWith('reference') ? 'reference:new' : undefined);
+  const newRelease = namedTo === undefined ? undefined : forThisRun(await targetOf(namedTo));
   const running =
     options.from === undefined
-      ? runningRelease(readWith(added).deployment.brokers)
+      ? runningRelease(readWith(added).deployment.brokers, newRelease?.rocketmq)
       : { target: await targetOf(options.from), origin: null };
   const isAssumed = options.from === undefined && running.origin === null;
   const from = isAssumed ? asAssumedRelease(forThisRun(running.target)) : forThisRun(running.target);
-  const namedTo = options.to ?? (options.from?.startsWith('reference') ? 'reference:new' : undefined);
   if (namedTo === undefined && isAssumed)
     throw new SetupError(
       'Your files name no release. Specify --from and --to, such as --from 4.9.7 --to 5.5.1. For the reference server, use --from reference:old or --from reference:new.',
     );
-  const to = namedTo === undefined ? from : forThisRun(await targetOf(namedTo));
+  const to = newRelease ?? from;
   let earlierRun: string | null = null;
   const lockResults = async (read: readonly string[]) => {
     const locked = held.use(await lockResultFolder(evidenceFolder, read));

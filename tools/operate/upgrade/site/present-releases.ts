@@ -7,10 +7,11 @@ import { releaseOfFolder, releaseOfImage } from '../../../model/deployment/platf
 import { type DeployedServer, settingsOfConfFile } from './server.ts';
 import { workloadImage } from '../platforms/images.ts';
 
-/** The release that a server's image tag or start file names. */
+/** The release that a server's image tag, start file or configuration file names. */
 export function releaseInFiles({ container, file: { facts } }: DeployedServer): string | null {
   if (container !== null) return releaseOfImage(workloadImage(container.workload));
-  return releaseOfFolder(facts.start?.program ?? '') ?? releaseOfFolder(facts.start?.home?.value ?? '');
+  const ofFolder = releaseOfFolder(facts.start?.program ?? '') ?? releaseOfFolder(facts.start?.home?.value ?? '');
+  return ofFolder ?? facts.release ?? null;
 }
 
 /** Whether a running broker gets its role from controllers. */

@@ -18,9 +18,11 @@ export interface RunningRelease {
  * Infers the running release from the brokers' image tags, start commands or saved files, and returns the reference
  * server imitating that release. If they name different releases, the oldest is used. If none names a release, 4.x is
  * assumed, unless a file enables controller mode, which 4.x lacks.
+ * @param to the new release. Brokers that already run it say nothing about those whose files name no release
  */
-export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
-  const known = brokers.filter(({ facts }) => facts.versionGiven);
+export function runningRelease(brokers: readonly ConfFile[], to: string | null = null): RunningRelease {
+  const named = brokers.filter(({ facts }) => facts.versionGiven);
+  const known = named.length === brokers.length ? named : named.filter(({ version }) => version !== to);
   const [oldest] = known.toSorted((a, b) => compare(a.version, b.version));
   if (oldest === undefined) {
     const assumed = brokers.some(inControllerMode) ? 'reference:new' : 'reference:old';

@@ -1,4 +1,5 @@
 import type { FileEdit } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { propertiesText } from '../../../../base/text/properties-text.ts';
 import { platformOfMember } from '../../platforms/platform.ts';
 import type { DeployedServer } from '../../site/server.ts';
@@ -23,6 +24,8 @@ export interface FileChanges {
   readonly added: Map<string, { readonly after: ConfLines[number] | null; readonly settings: Map<string, string> }>;
   /** False if some change cannot be applied automatically and is left to the user. */
   isExact: boolean;
+  /** The new release, if the file's servers end on it and no start file can show that to the next window. */
+  release?: string;
 }
 
 export function fileChangesOf(files: PlannedFiles): FileChanges[] {
@@ -71,7 +74,27 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
     changes.isExact &&= !conflicts.has(confIdOf(server)) && workload?.kind !== 'operator';
     changeSettings(changes, server, removed, added);
   }
+  for (const [file, release] of releasesWithoutStartFile(files)) of(file).release = release;
   return [...all.values()];
+}
+
+function releasesWithoutStartFile({ members, script, serverOf }: PlannedFiles): [file: string, release: string][] {
+  const readers = Map.groupBy(members, (member) => serverOf(member)?.file.path);
+  return [...readers].flatMap(([file, ofFile]) => {
+    const isMarked = (member: SiteMember) =>
+      hasOnlyPlainFile(serverOf(member)) &&
+      stepsOnMember(script, member).length > 0 &&
+      script.at(-1)!.states.after(member).isSwitched;
+    const release = ofFile.every(isMarked) ? script.at(-1)!.states.after(ofFile[0]!).target.rocketmq : null;
+    return release === null ? [] : [[file!, release]];
+  });
+}
+
+/** Whether a server is known only from a plain configuration file. */
+function hasOnlyPlainFile(server: DeployedServer | null): boolean {
+  if (server === null || !server.hasFile || server.joins || isGeneratedFromTemplate(server)) return false;
+  const { start, within, generatedBy } = server.file.facts;
+  return (server.container ?? start ?? within ?? generatedBy) == null;
 }
 
 /** Returns the removed and added lines. Setting a key to its current value is not a change. */

@@ -33,17 +33,20 @@ async function written(files: Site, plan = 'fixed-roles', from?: string, to?: st
 
 const broker = (id: number, more = '') =>
   `# the store has its own disk\nbrokerName=a\nbrokerId=${id}\nbrokerRole=${id === 0 ? 'ASYNC_MASTER' : 'SLAVE'}\nbrokerIP1=10.0.0.${id + 1}\nnamesrvAddr=10.0.0.9:9876\n${more}`;
+const upgraded = '\n# switchlab: release 5.3.3\n';
 const pair = (more = '') => ({ 'm.conf': broker(0), 's.conf': broker(1, more) });
 
-test('only changed files are written, with comments kept, replaced lines removed and new lines added', async () => {
+test('a copy keeps comments, lacks replaced lines, and ends with the new lines and the new release', async () => {
   const { names, text, notes } = await written(pair('slaveReadEnable=\\\n  false\ndeleteWhen=04'));
-  assert.deepEqual(names, ['s.conf']);
-  assert.equal(text('s.conf'), broker(1, 'deleteWhen=04\nslaveReadEnable=true\n'));
+  assert.deepEqual(names, ['m.conf', 's.conf']);
+  assert.equal(text('m.conf'), broker(0, upgraded));
+  assert.equal(text('s.conf'), broker(1, `deleteWhen=04\nslaveReadEnable=true\n${upgraded}`));
   assert.match(
     notes,
     /^The updated versions of your configuration files are in new\. Install [^\n]*\nnew is as secret as your own files/,
   );
-  assert.deepEqual((await written(pair('slaveReadEnable=true\n'))).names, []);
+  const saved = await written(pair('slaveReadEnable=true\n# switchlab: release 4.9.7\n'));
+  assert.equal(saved.text('s.conf'), broker(1, `slaveReadEnable=true\n${upgraded}`));
 });
 
 test('the notes ask the user to replace ~ when a new setting refers to the home folder', async () => {
@@ -135,7 +138,7 @@ test('a file is copied exactly whatever it contains, and only its owner can read
     '# password: ask the platform team\n',
   ]) {
     const { text, modes } = await written(pair(line));
-    assert.equal(text('s.conf'), broker(1, `${line}slaveReadEnable=true\n`));
+    assert.equal(text('s.conf'), broker(1, `${line}slaveReadEnable=true\n${upgraded}`));
     assert.deepEqual(modes, new Set([0o700, 0o600]));
   }
   for (const files of [compose('    environment: { LICENCE: x }'), compose('  dashboard: { image: "dashboard:1" }')])
@@ -146,7 +149,8 @@ test('units and scripts are copied under their own names, with all of their edit
   const start = 'sh /opt/rocketmq-4.9.7/bin/mqbroker -c /etc';
   const unit = `[Service]\nEnvironment=TOKEN=x\nTimeoutStopSec=30\nExecStart=/bin/${start}/m.conf\n`;
   const script = `cat > /etc/s.conf <<EOF\n${broker(1)}EOF\n${start}/s.conf &\n`;
-  const { text } = await written({ 'm.conf': broker(0), 'm.service': unit, 's.sh': script });
+  const { names, text } = await written({ 'm.conf': broker(0), 'm.service': unit, 's.sh': script });
+  assert.deepEqual(names, ['m.service', 's.sh']);
   assert.equal(text('m.service'), unit.replace('4.9.7', '5.3.3').replace('=30', '=600'));
   assert.equal(text('s.sh'), script.replace('4.9.7', '5.3.3').replace('namesrvAddr', 'slaveReadEnable=true\n$&'));
   const quoted = `echo "${broker(1)}deleteWhen=04" > /etc/s.conf\n${start}/s.conf &\n`;
@@ -172,6 +176,6 @@ test('a copy keeps the encoding and line endings of the original file', async ()
   await assert.rejects(written({ 'mq.yaml': inGbk(yaml) }), /mq\.yaml.*save the file as UTF-8/);
   for (const saved of [forms.CRLF!, inGbk, (text: string) => Buffer.from(text.replaceAll('\n', '\r'))]) {
     const { bytes } = await written({ ...pair(), 's.conf': saved(broker(1, '# 生产\nslaveReadEnable=false\n')) });
-    assert.deepEqual(bytes('s.conf'), saved(broker(1, '# 生产\nslaveReadEnable=true\n')));
+    assert.deepEqual(bytes('s.conf'), saved(broker(1, `# 生产\nslaveReadEnable=true\n${upgraded}`)));
   }
 });

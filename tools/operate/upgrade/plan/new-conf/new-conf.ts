@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { resolveUserPath } from '../../../../base/paths/user-folder.ts';
 import { t } from '../../../../base/text/language.ts';
-import { stripReleaseComment } from '../../../../model/deployment/read/saved-release.ts';
+import { stripReleaseComment, withReleaseComment } from '../../../../model/deployment/read/saved-release.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import type { PlannedFiles } from '../new-files.ts';
 import { changedLines, type FileChanges, fileChangesOf } from './file-changes.ts';
@@ -61,8 +61,10 @@ function copyOf(changes: FileChanges): Buffer | null {
   if (!changes.isExact || !statSync(file, { throwIfNoEntry: false })?.isFile()) return null;
   // ISO-8859-1 has a character for each byte, so whatever is not edited stays the same.
   const lines = changedLines(readFileSync(file, 'latin1'), changes);
-  // Remove the release that is recorded in a saved file, because it is the release before the upgrade.
-  return lines && Buffer.from(lines.map(stripReleaseComment).join(''), 'latin1');
+  if (lines === null) return null;
+  // A release that the file already records is the one before the upgrade.
+  const text = lines.map(stripReleaseComment).join('');
+  return Buffer.from(changes.release === undefined ? text : withReleaseComment(text, changes.release), 'latin1');
 }
 
 /**
