@@ -92,7 +92,7 @@
 "Do not begin yet: {0} would start with {1}={2} on data that was written with {3}. {4} Keep the old value, and rehearse again.":
   "暂勿开始：{0} 将以 {1}={2} 启动，而其数据是以 {3} 写入的。{4}请保留原值并重新演练。"
 "minInSyncReplicas will equal the number of replicas, so the group refuses writes while any of them is down: after a failover, and during restarts, including those of this runbook. Add a replica (--goal more-replicas), or accept that.":
-  "minInSyncReplicas 将等于副本数，因此任一副本停机时副本组都会拒绝写入：主备切换之后如此，重启期间（包括本手册中的重启）也如此。请增加副本（--goal more-replicas），或接受这一点。"
+  "minInSyncReplicas 将等于副本数，因此任一副本停机时 Broker 组都会拒绝写入：主备切换之后如此，重启期间（包括本手册中的重启）也如此。请增加副本（--goal more-replicas），或接受这一点。"
 " (and {0})":
   "（及另外 {0}）"
 "this breaks the rule {0}, \"{1}\". Details: {2}":
@@ -228,13 +228,13 @@
 "After several leader changes in quick succession, DLedger controllers can overwrite an election that they had committed.":
   "Leader 在短时间内多次更换后，DLedger Controller 可能覆盖已提交的选举结果。"
 "A master that is cut off together with a slave delivers messages that the group later discards, and consumers then skip other messages.":
-  "Master 与一个 Slave 一起被隔离时，会投递副本组随后丢弃的消息，消费者因此跳过其他消息。"
+  "Master 与一个 Slave 一起被隔离时，会投递 Broker 组随后丢弃的消息，消费者因此跳过其他消息。"
 "a master and one slave are cut off from the others":
   "Master 和一个 Slave 与其他节点断开"
 "The offsets of a deleted consumer group reappear after a failover. A new group with the same name then skips messages.":
   "已删除的消费者组的位点会在主备切换后重新出现，同名的新消费者组因此跳过消息。"
 "Check that the consumer group and its offsets are deleted on every broker in the group, including the slaves.":
-  "在副本组的每个 Broker（包括 Slave）上删除该消费者组及其位点。"
+  "在 Broker 组的每个 Broker（包括 Slave）上删除该消费者组及其位点。"
 "A DLedger broker that is leader right after its restart can give new messages the queue offsets of old ones. They are never delivered.":
   "重启后立即成为 Leader 的 DLedger Broker 可能把旧消息的队列位点分配给新消息，这些新消息永远不会被投递。"
 "After one crash, a DLedger broker hides acknowledged messages, even with SYNC_FLUSH. While it leads, consumers do not get them.":
@@ -254,17 +254,17 @@
 "A broker that is switched from DLedger to another mode in place starts without any of its messages.":
   "从 DLedger 原地切换到其他模式的 Broker 启动后没有任何原有消息。"
 "Drain the DLedger group first, or move its messages with a plan of the rehearse command. Never start a broker on that store with DLedger turned off.":
-  "先排空 DLedger 副本组，或用 rehearse 命令的方案迁移其消息。切勿在关闭 DLedger 的情况下用该存储目录启动 Broker。"
+  "先排空 DLedger Broker 组，或用 rehearse 命令的方案迁移其消息。切勿在关闭 DLedger 的情况下用该存储目录启动 Broker。"
 "If a new master dies before it has replicated anything and is elected again, its successor's acknowledged messages are lost.":
   "如果新 Master 尚未复制任何数据就宕机，之后又再次当选，其继任者已确认的消息会丢失。"
 "If the slave of an upgraded group starts first, the old master is considered in sync although its log contains different messages.":
-  "如果升级后的副本组先启动 Slave，原 Master 即使 CommitLog 中的消息不同，也会被视为已同步。"
+  "如果升级后的 Broker 组先启动 Slave，原 Master 即使 CommitLog 中的消息不同，也会被视为已同步。"
 "Start the former master first.":
   "请先启动原 Master。"
 "A learner can become master if it registers first or the election is unclean, and the messages that it has not replicated yet are lost.":
   "Learner 最先注册或发生 Unclean 选举时可能成为 Master，它尚未复制的消息会丢失。"
 "Keep enableElectUncleanMaster=false on every controller. Start a learner only when its group has a master.":
-  "在每个 Controller 上保持 enableElectUncleanMaster=false。只在副本组有 Master 时启动 Learner。"
+  "在每个 Controller 上保持 enableElectUncleanMaster=false。只在 Broker 组有 Master 时启动 Learner。"
 "Slaves do not copy the offsets of light message queues, so their consumers lose their progress in a failover.":
   "Slave 不同步轻量消息队列的位点，因此其消费者会在主备切换时丢失进度。"
 "Turning on enableLmq on a broker that has consumers resets the offsets of every group.":
@@ -276,7 +276,7 @@
 "a master is cut off from the network":
   "Master 断网"
 "No setting is known to prevent the loss, so keep a way to resend recent messages. minInSyncReplicas=2 on every broker reduces it, but a pair then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute. Even then, sends that were waiting for a slave can be lost, and in simulations, consumers skipped messages and lost POP retries. docs/patches.md has an experimental patch for 5.5.1.":
-  "目前没有已知的配置能避免这种丢失，请保留重发近期消息的手段。在每个 Broker 上设置 minInSyncReplicas=2，可以减少丢失，代价是可用性：主备切换后，两个 Broker 的副本组会拒绝写入，直到第二个副本恢复；三个 Broker 的副本组也可能拒绝写入一分钟以上。即使如此，已在等待 Slave 的消息仍可能丢失；在模拟的主备切换中，消费者还跳过了消息，并丢失了 POP 重试消息。5.5.1 的实验性补丁见 docs/patches.md。"
+  "目前没有已知的配置能避免这种丢失，请保留重发近期消息的手段。在每个 Broker 上设置 minInSyncReplicas=2，可以减少丢失，代价是可用性：主备切换后，两副本的 Broker 组会拒绝写入，直到第二个副本恢复；三副本的 Broker 组也可能拒绝写入一分钟以上。即使如此，已在等待 Slave 的消息仍可能丢失；在模拟的主备切换中，消费者还跳过了消息，并丢失了 POP 重试消息。5.5.1 的实验性补丁见 docs/patches.md。"
 "When the master and the controller leader fail together, a new message can take the queue offset of an older one, which is never delivered.":
   "Master 和 Controller Leader 同时故障时，新消息可能占用旧消息的队列位点，旧消息永远不会被投递。"
 "With SYNC_FLUSH, consumers can get messages that a crash then removes; they then skip the new messages at those offsets.":
@@ -322,7 +322,7 @@
 "While an operator elects another master, the old one can acknowledge a message that the new one lacks, or damage its own log.":
   "运维人员选举另一个 Master 期间，原 Master 可能确认新 Master 没有的消息，或损坏自己的 CommitLog。"
 "Stop the producers of the group while you elect another master.":
-  "选举另一个 Master 期间，请停止该副本组的生产者。"
+  "选举另一个 Master 期间，请停止该 Broker 组的生产者。"
 "After a clean restart, a broker omits all its unconfirmed messages from its queues, which can lose those messages or later ones.":
   "正常重启后，Broker 不会把任何未确认的消息放入队列，可能导致这些消息或之后的消息丢失。"
 "After a clean restart, a master omits its first unconfirmed message from its queue, which loses that message or a later one.":
@@ -356,7 +356,7 @@
 "A broker that has handled a transaction keeps one core busy whenever no other transaction follows, also as a slave.":
   "处理过事务的 Broker 只要没有后续事务，就会占满一个 CPU 核心，变为 Slave 后也是如此。"
 "A slave of an idle group can count as in sync while its commit log is empty or incomplete, and lose the rest when it is elected.":
-  "空闲副本组的 Slave 在 CommitLog 为空或不完整时也可能被视为已同步，当选后其余消息就会丢失。"
+  "空闲 Broker 组的 Slave 在 CommitLog 为空或不完整时也可能被视为已同步，当选后其余消息就会丢失。"
 "After a slave has lost its commit log, or has restarted during its first copy, do not rely on the SyncStateSet. Compare commitLogMaxOffset in mqadmin brokerStatus with the master's.":
   "Slave 丢失过 CommitLog，或在首次复制期间重启过时，不要依赖 SyncStateSet。请用 mqadmin brokerStatus 比较它和 Master 的 commitLogMaxOffset。"
 "A master whose slave has a longer log acknowledges messages that the slave does not have.":
@@ -422,7 +422,7 @@
 "A slave that has just caught up can be elected without the latest acknowledged messages.":
   "刚追上进度的 Slave 可能在缺少最新已确认消息的情况下当选。"
 "For a pair, set minInSyncReplicas=2 and allAckInSyncStateSet=true; a group of two brokers then refuses writes after a failover until its second replica is back, so upgrade to a fixed release. A master that believes it has no slave refuses sends.":
-  "对于双副本，请设置 minInSyncReplicas=2 和 allAckInSyncStateSet=true；但这样的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请升级到已修复的版本。认为自己没有 Slave 的 Master 会拒绝发送。"
+  "对于双副本，请设置 minInSyncReplicas=2 和 allAckInSyncStateSet=true；但这样的 Broker 组在主备切换后会拒绝写入，直到第二个副本恢复，因此请升级到已修复的版本。认为自己没有 Slave 的 Master 会拒绝发送。"
 "With SYNC_FLUSH, a master in controller mode can deliver messages that a power loss then removes; consumers then skip the new messages at those offsets.":
   "使用 SYNC_FLUSH 时，Controller 模式的 Master 可能投递随后因断电而消失的消息；消费者之后会跳过这些位点上的新消息。"
 "A master that is replaced and soon elected again can acknowledge messages that were truncated meanwhile.":
@@ -458,7 +458,7 @@
 "After a crash, or a clean restart of a busy slave, a message can lack its tag and properties, so that its consumers never get it.":
   "崩溃或正常重启繁忙的 Slave 之后，某条消息可能缺少 Tag 和属性，导致其消费者永远收不到它。"
 "Before you stop a slave, stop the writes to its group and let it catch up. That does not help against a crash.":
-  "停止 Slave 之前，先停止向该副本组写入，并等它追平。这对崩溃无效。"
+  "停止 Slave 之前，先停止向该 Broker 组写入，并等它追平。这对崩溃无效。"
 "A message whose sysFlag claims IPv6 addresses but that is sent over IPv4 is acknowledged and cannot be read.":
   "sysFlag 声明为 IPv6 地址、实际却通过 IPv4 发送的消息会得到确认，但无法读取。"
 "If a slave is elected just as it joins the SyncStateSet, a queue offset can hold a different message than the one that consumers received before.":
@@ -474,7 +474,7 @@
 "With aclEnable, a broker refuses its replicas even if they are on the allow list, so they get no topics, groups or offsets.":
   "开启 aclEnable 后，即使其他副本在白名单中，Broker 也会拒绝它们，导致它们同步不到 Topic、消费者组和消费位点。"
 "A slave that acts as master fails to forward timer messages to other groups, or forwards them twice.":
-  "代理 Master 的 Slave 无法把定时消息转发给其他副本组，或者会转发两次。"
+  "代理 Master 的 Slave 无法把定时消息转发给其他 Broker 组，或者会转发两次。"
 "A broker exits at start if its file sets an authentication strategy but no authorization strategy.":
   "如果配置文件设置了认证策略却没有设置授权策略，Broker 会在启动时退出。"
 "Remove authenticationStrategy from the file (the default is the same), or set both strategies.":
@@ -508,7 +508,7 @@
 "Use IP addresses or host names without dashes.":
   "请使用 IP 地址或不含连字符的主机名。"
 "After an election, the topics of a DLedger group can stay read-only, so producers cannot send to them.":
-  "选举之后，DLedger 副本组的 Topic 可能一直只读，生产者无法发送。"
+  "选举之后，DLedger Broker 组的 Topic 可能一直只读，生产者无法发送。"
 "mqadmin electMaster with broker id -1 removes a healthy master.":
   "以 -1 作为 Broker ID 执行 mqadmin electMaster 会撤掉正常的 Master。"
 "Specify an existing broker id.":
@@ -528,9 +528,9 @@
 "Alert on a growing dispatchBehindBytes, and restart that broker. It then dispatches the waiting messages.":
   "对持续增长的 dispatchBehindBytes 设置告警，并重启该 Broker。重启后它会分发积压的消息。"
 "A group's first election accepts any broker id, so a typo in mqadmin electMaster can leave it without a master.":
-  "副本组的首次选举接受任意 Broker ID，因此 mqadmin electMaster 中的笔误可能使它没有 Master。"
+  "Broker 组的首次选举接受任意 Broker ID，因此 mqadmin electMaster 中的笔误可能使它没有 Master。"
 "Let the brokers of a new group request their first election.":
-  "让新副本组的 Broker 自行发起首次选举。"
+  "让新 Broker 组的 Broker 自行发起首次选举。"
 "Consumers behind a proxy receive no messages when authorization is enabled on the brokers, and no error is logged.":
   "Broker 开启授权后，经 Proxy 接入的消费者收不到消息，日志中也没有错误。"
 "Authenticate and authorize clients in the proxy, and block their access to the brokers' ports. You can then set authorizationEnabled=false on the brokers.":
@@ -540,21 +540,21 @@
 "Probe listenPort instead of the HA port.":
   "请探测 listenPort，而不是 HA 端口。"
 "With jRaft controllers, an election that failed is not repeated, and the group stays without a master.":
-  "使用 jRaft Controller 时，失败的选举不会重试，副本组会一直没有 Master。"
+  "使用 jRaft Controller 时，失败的选举不会重试，Broker 组会一直没有 Master。"
 "Use DLedger controllers, which are the default.":
   "请使用默认的 DLedger Controller。"
 "With jRaft controllers, a master that hangs but keeps its connections is never replaced.":
   "使用 jRaft Controller 时，挂起但仍保持连接的 Master 永远不会被替换。"
 "A slave that was behind when its group switched to controller mode never gets in sync, so the group cannot fail over.":
-  "切换到 Controller 模式时落后的 Slave 永远无法同步，副本组因此无法主备切换。"
+  "切换到 Controller 模式时落后的 Slave 永远无法同步，Broker 组因此无法主备切换。"
 "Let all slaves catch up before you stop the group for the upgrade.":
-  "为升级而停止副本组之前，先让所有 Slave 追上进度。"
+  "为升级而停止 Broker 组之前，先让所有 Slave 追上进度。"
 "A slave that was offline or hung for a long time never gets back in sync, because its master has deleted messages that it still needs.":
   "长时间离线或挂起的 Slave 再也无法同步，因为 Master 已删除了它仍需要的消息。"
 "Keep fileReservedTime (72 hours by default) longer than any slave outage, and keep disk usage below diskMaxUsedSpaceRatio.":
   "让 fileReservedTime（默认 72 小时）长于 Slave 可能的停机时间，并让磁盘使用率低于 diskMaxUsedSpaceRatio。"
 "A broker that restarts with a different address is treated as a new broker, so a group whose last master changed its address stays offline.":
-  "换了地址重启的 Broker 会被当作新 Broker，因此最后一任 Master 地址变化的副本组会一直离线。"
+  "换了地址重启的 Broker 会被当作新 Broker，因此最后一任 Master 地址变化的 Broker 组会一直离线。"
 "Give every broker an address that does not change (brokerIP1 and listenPort).":
   "为每个 Broker 指定固定的地址（brokerIP1 和 listenPort）。"
 "With forceRegister=false, a NameServer that missed one topic change and received the next keeps incomplete routes.":
@@ -570,13 +570,13 @@
 "Leave needWaitForService at its default, false.":
   "让 needWaitForService 保持默认值 false。"
 "When a master and the controller leader fail together, that master is not replaced and the group waits for it to return.":
-  "Master 和 Controller Leader 同时故障时，该 Master 不会被替换，副本组只能等它恢复。"
+  "Master 和 Controller Leader 同时故障时，该 Master 不会被替换，Broker 组只能等它恢复。"
 "After a failover, messages of a topic that was created seconds before cannot be read until the topic is created again.":
   "主备切换后，几秒前刚创建的 Topic 中的消息无法读取，直到重新创建该 Topic。"
 "Wait 15 seconds after you create a topic before you send to it, or longer if a slave restarts meanwhile. After a failover, create a missing topic again; its messages are preserved.":
   "创建 Topic 后等待 15 秒再发送；如果其间有 Slave 重启，则要等更久。主备切换后请重新创建缺失的 Topic；其中的消息仍在。"
 "A new broker cannot join a group if the id that the controllers offer is already in use.":
-  "如果 Controller 提供的 ID 已被占用，新 Broker 就无法加入副本组。"
+  "如果 Controller 提供的 ID 已被占用，新 Broker 就无法加入 Broker 组。"
 "A broker that serves gRPC consumers keeps delivery records forever, and eventually runs out of memory.":
   "为 gRPC 消费者服务的 Broker 会永久保留投递记录，最终内存耗尽。"
 "A proxy exits at start if its file sets metricsExporterType.":
@@ -592,7 +592,7 @@
 "Restart the slaves soon after such an election, one at a time. They then replicate in the new epoch.":
   "发生这种选举后，请尽快逐个重启 Slave，它们就会在新的 epoch 中复制。"
 "A broker that starts can be told to follow a dead master, and the group stays without a master.":
-  "正在启动的 Broker 可能被要求跟随已宕机的 Master，副本组因此一直没有 Master。"
+  "正在启动的 Broker 可能被要求跟随已宕机的 Master，Broker 组因此一直没有 Master。"
 "Start the former master.":
   "请启动原 Master。"
 "A producer that reconnects before the broker has closed its old connection gets no more replies to its requests.":
@@ -682,7 +682,7 @@
 "About two minutes after a network fault has ended, the controller can replace a healthy master.":
   "网络故障结束约两分钟后，Controller 可能替换掉正常的 Master。"
 "A broker that starts while its group has no master can be refused as master, and does not retry until 5 seconds later.":
-  "在副本组没有 Master 时启动的 Broker 可能竞选被拒，5 秒后才会重试。"
+  "在 Broker 组没有 Master 时启动的 Broker 可能竞选被拒，5 秒后才会重试。"
 "After one failed DNS lookup of controllerAddr, a broker has no controllers for two minutes and is considered dead.":
   "controllerAddr 的 DNS 解析失败一次后，Broker 会在两分钟内找不到 Controller，并被判为宕机。"
 "When a replaced master is stopped, NameServers drop the new master from the routes until it registers again.":
@@ -712,7 +712,7 @@
 "A send that waits for two slaves can take a second longer than replication does.":
   "等待两个 Slave 的发送可能比复制本身多耗时一秒。"
 "The controllers' metric active_broker_num is too low by one for every group.":
-  "Controller 的指标 active_broker_num 对每个副本组都少算一个。"
+  "Controller 的指标 active_broker_num 对每个 Broker 组都少算一个。"
 "Every closed HA connection leaks a thread on the master.":
   "每关闭一个 HA 连接，Master 就泄漏一个线程。"
 "The controllers' role metric does not have the documented values: a leader does not show 3.":
@@ -784,7 +784,7 @@
 "Mutually exclusive options are not combined":
   "不同时使用互斥的选项"
 "A group has at least one more replica than must be in sync":
-  "副本组的副本数至少比必须同步的副本数多一个"
+  "Broker 组的副本数至少比必须同步的副本数多一个"
 "Acknowledged messages survive a failover":
   "已确认的消息在主备切换后不丢失"
 "Releases work together, and have no known issue that affects this configuration":
@@ -794,15 +794,15 @@
 "The two lists of a jRaft controller name the same members in the same order":
   "jRaft Controller 的两个列表以相同顺序列出相同的成员"
 "A learner is neither the first nor the only replica of its group":
-  "Learner 既不是副本组的第一个副本，也不是唯一的副本"
+  "Learner 既不是 Broker 组的第一个副本，也不是唯一的副本"
 "namesrvAddr lists NameServers, separated by semicolons":
   "namesrvAddr 列出 NameServer，以分号分隔"
 "Brokers in a DLedger group share one member list, and each has a different id from it":
-  "DLedger 副本组的 Broker 使用同一成员列表，并各取其中不同的 ID"
+  "DLedger Broker 组的 Broker 使用同一成员列表，并各取其中不同的 ID"
 "The members of a DLedger group share one brokerName, which no other group uses":
-  "DLedger 副本组的成员使用同一个 brokerName，且不与其他组重名"
+  "DLedger Broker 组的成员使用同一个 brokerName，且不与其他组重名"
 "A broker in a DLedger group runs in DLedger mode and has no fixed role":
-  "DLedger 副本组的 Broker 以 DLedger 模式运行，且不区分固定的主从"
+  "DLedger Broker 组的 Broker 以 DLedger 模式运行，且不区分固定的主从"
 "A broker's messages are in a permanent folder":
   "Broker 的消息位于持久目录中"
 "Every broker registers with every NameServer":
@@ -840,7 +840,7 @@
 "A broker's heap fits in the memory of its pod or container":
   "Broker 的堆不超过其 Pod 或容器的内存"
 "The RocketMQ operator creates groups that survive a failure":
-  "RocketMQ Operator 创建的副本组能承受故障"
+  "RocketMQ Operator 创建的 Broker 组能承受故障"
 "A configuration in a ConfigMap reaches RocketMQ as intended":
   "ConfigMap 中的配置按原意传给 RocketMQ"
 "After an upgrade, servers find their data and keep their behaviour":
@@ -852,7 +852,7 @@
 "The running controllers have a leader and run the same release":
   "运行中的 Controller 有 Leader，且版本相同"
 "Every group has a master, and its replicas are in sync":
-  "每个副本组都有 Master，且副本已同步"
+  "每个 Broker 组都有 Master，且副本已同步"
 "Running NameServers agree with each other and with the controllers":
   "运行中的 NameServer 彼此一致，并与 Controller 一致"
 "A slave has the topics, consumer groups and offsets of its master":
@@ -870,7 +870,7 @@
 "Access control is enabled with keys that the release reads":
   "用该版本会读取的配置项开启访问控制"
 "Access control is enabled on all brokers in a group, and lets them reach each other":
-  "副本组的所有 Broker 都开启访问控制，且能互相访问"
+  "Broker 组的所有 Broker 都开启访问控制，且能互相访问"
 "TLS settings are consistent, and are set where RocketMQ reads them":
   "TLS 配置一致，且写在 RocketMQ 会读取的位置"
 "The sizes of the store's files match the configuration":
@@ -880,7 +880,7 @@
 "A proxy belongs to the cluster of its brokers":
   "Proxy 与其 Broker 属于同一集群"
 "The accounts of plain_acl.yml are valid, secret, and the same on all brokers of a group":
-  "plain_acl.yml 中的账号有效、保密，且在副本组的所有 Broker 上相同"
+  "plain_acl.yml 中的账号有效、保密，且在 Broker 组的所有 Broker 上相同"
 "A store is opened in the format in which it was written":
   "存储以写入时的格式打开"
 "Lines have no characters that only look like ASCII":
@@ -928,7 +928,7 @@
 "mqadmin's account has admin permissions":
   "mqadmin 的账号有管理员权限"
 "Groups in controller mode have a second broker":
-  "Controller 模式的副本组有第二个 Broker"
+  "Controller 模式的 Broker 组有第二个 Broker"
 "RocketMQ can read the file":
   "RocketMQ 能读取该文件"
 "A broker can read the metadata tables in its store":
@@ -980,19 +980,19 @@
 "every NameServer lists the master and every running slave":
   "每个 NameServer 都列出了 Master 和所有运行中的 Slave"
 "no NameServer lists a broker of the group":
-  "没有 NameServer 列出该副本组的 Broker"
+  "没有 NameServer 列出该 Broker 组的 Broker"
 "another server of the same kind responds":
   "另一个同类服务有响应"
 "no NameServer has a writable queue of the group in its routes":
-  "所有 NameServer 的路由中都没有该副本组的可写队列"
+  "所有 NameServer 的路由中都没有该 Broker 组的可写队列"
 "the master's commit log has not grown for a while":
   "Master 的 CommitLog 已有一段时间没有增长"
 "the group acknowledges new messages":
-  "该副本组在确认新消息"
+  "该 Broker 组在确认新消息"
 "the master holds no delayed message, retry, timer message or open transaction":
   "Master 上没有延迟消息、重试消息、定时消息或未决事务"
 "consumers have read every message of the group":
-  "消费者已读完该副本组的所有消息"
+  "消费者已读完该 Broker 组的所有消息"
 "the commit logs of all replicas end at the same offset":
   "所有副本的 CommitLog 结束于同一位点"
 "the commit logs of the replicas end at different offsets":
@@ -1006,7 +1006,7 @@
 "the controllers report a broker in this step as master":
   "Controller 报告本步骤的某个 Broker 为 Master"
 "the controllers report a master for the group":
-  "Controller 报告该副本组有 Master"
+  "Controller 报告该 Broker 组有 Master"
 "every broker in this step is in the SyncStateSet":
   "本步骤的每个 Broker 都在 SyncStateSet 中"
 "the controllers have a leader, and every running controller knows it":
@@ -1014,7 +1014,7 @@
 "a controller in this step is the leader":
   "本步骤的某个 Controller 是 Leader"
 "the controllers list no broker of the group":
-  "Controller 没有列出该副本组的任何 Broker"
+  "Controller 没有列出该 Broker 组的任何 Broker"
 "every broker in this step has the topics and consumer groups":
   "本步骤的每个 Broker 都已有 Topic 和消费者组"
 "the commit logs in this step are empty":
@@ -1024,7 +1024,7 @@
 "no store in this step has messages in a DLedger log":
   "本步骤的存储目录都没有保存在 DLedger 日志中的消息"
 "no broker in this step is a learner, with asyncLearner=true (the first broker of a group to start becomes master)":
-  "本步骤的 Broker 都不是设置了 asyncLearner=true 的 Learner（副本组中最先启动的 Broker 会成为 Master）"
+  "本步骤的 Broker 都不是设置了 asyncLearner=true 的 Learner（Broker 组中最先启动的 Broker 会成为 Master）"
 "every broker in this step accepts the accounts of plain_acl.yml, including the added ones":
   "本步骤的每个 Broker 都接受 plain_acl.yml 中的账号，包括新增的账号"
 "no store in this step has an epoch file or its backup":
@@ -1164,7 +1164,7 @@
 "the controllers know {0} of the brokers of {1}":
   "Controller 知道 {1} 的 {0} 个 Broker"
 "the controllers do not know the group {0}":
-  "Controller 不知道副本组 {0}"
+  "Controller 不知道 Broker 组 {0}"
 "{0} has not returned its routes":
   "{0} 尚未返回路由"
 "{0} has no route for {1}":
@@ -1200,7 +1200,7 @@
 "No rollback is possible, so the upgrade continues although {0}.":
   "已无法回滚，因此升级继续进行，尽管{0}。"
 "{0} is now the master, unlike in the rehearsal. {1} is restarted first, so that the group fails over only once.":
-  "与演练时不同，现在的 Master 是 {0}。先重启 {1}，这样副本组只需切换一次。"
+  "与演练时不同，现在的 Master 是 {0}。先重启 {1}，这样 Broker 组只需切换一次。"
 "Before step {0}, verify that {1}.":
   "执行第 {0} 步之前，请确认：{1}。"
 "NO ROLLBACK AFTER STEP {0}: {1}":
@@ -1420,7 +1420,7 @@
 "lacks its older messages. Its commit log began at {0} before the upgrade, and begins at {1} now, with a message that is only {2} old. Unless it has deleted files to free disk space, it restarted with an empty store and copied the end of the log again.":
   "缺少较早的消息。其 CommitLog 在升级前从 {0} 开始，现在从 {1} 开始，而第一条消息距今只有 {2}。除非它为释放磁盘空间删除过文件，否则就是以空的存储目录重启，并重新复制了 CommitLog 的末尾。"
 " Before that start, run mqadmin getSyncStateSet. If this broker is the only InSyncReplica, the controllers elect only the broker id of the wrong store: start no other broker of the group first, and never start the wrong store again. Messages that it has acknowledged since this restart are only in the wrong store.":
-  "启动之前，请执行 mqadmin getSyncStateSet。如果该 Broker 是唯一的 InSyncReplica，Controller 只会选举错误存储目录的 Broker id：不要先启动该副本组的其他 Broker，也绝不要再用错误的存储目录启动。本次重启以来它确认的消息只存在于错误的存储目录中。"
+  "启动之前，请执行 mqadmin getSyncStateSet。如果该 Broker 是唯一的 InSyncReplica，Controller 只会选举错误存储目录的 Broker id：不要先启动该 Broker 组的其他 Broker，也绝不要再用错误的存储目录启动。本次重启以来它确认的消息只存在于错误的存储目录中。"
 "Waiting will not help. {0}. {1}":
   "继续等待没有用。{0}。{1}"
 "accepts writes":
@@ -1514,7 +1514,7 @@
 "writes to {0} can stall until a slave is in sync with the new master, on stock releases for over a minute":
   "{0} 的写入可能停滞，直到有 Slave 与新 Master 同步；在官方版本上可能超过一分钟"
 "Step {0} is the first to stop a slave while its group accepts writes. {1} {2}":
-  "从第 {0} 步起，会在副本组仍接受写入时停止 Slave。{1}{2}"
+  "从第 {0} 步起，会在 Broker 组仍接受写入时停止 Slave。{1}{2}"
 "writes to {0} can pause, and resume without an operator":
   "{0} 的写入可能暂停，随后自动恢复"
 "the only controller stops, so no master can be elected":
@@ -1582,7 +1582,7 @@
 "The broker itself appends delayed messages when they fall due, and retries, although writes are forbidden. A client with an old route can also still send. follow cannot tell which: look for scheduleMessageOffset lines that change in mqadmin brokerStatus, and for clients in mqadmin producer.":
   "即使禁止了写入，Broker 自身仍会追加到期的延迟消息和重试消息。持有旧路由的客户端也可能仍在发送。follow 无法区分：请在 mqadmin brokerStatus 中查看 scheduleMessageOffset 行是否变化，并用 mqadmin producer 查找客户端。"
 "Do not stop the group: these messages would be lost with its store. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. An open transaction ends only while its producer runs.":
-  "不要停止该副本组：这些消息会随存储目录一起丢失。延迟消息和重试消息最长要等到最大的 messageDelayLevel，默认 2 小时。未决事务只有在其生产者运行时才会结束。"
+  "不要停止该 Broker 组：这些消息会随存储目录一起丢失。延迟消息和重试消息最长要等到最大的 messageDelayLevel，默认 2 小时。未决事务只有在其生产者运行时才会结束。"
 "Search the slave's log for \"HAClient\", and check that it can reach its master's HA port.":
   "请在 Slave 的日志中搜索 \"HAClient\"，并确认它能访问 Master 的 HA 端口。"
 "Do not stop the master. Search the log of the slave for \"HAClient\".":
@@ -1648,7 +1648,7 @@
 "Decide before you begin, for {0}: {1}":
   "开始前请决定（{0}）：{1}"
 "Consumers receive no messages while a group has no master. Rehearse again with --configure slaveReadEnable=true, or accept that.":
-  "副本组没有 Master 期间，消费者收不到消息。请加上 --configure slaveReadEnable=true 重新演练，或接受这一点。"
+  "Broker 组没有 Master 期间，消费者收不到消息。请加上 --configure slaveReadEnable=true 重新演练，或接受这一点。"
 "Consumers can then read while a master restarts. Keep slaveReadEnable=true, or remove it after the last step.":
   "这样 Master 重启期间消费者仍可读取。可保留 slaveReadEnable=true，或在最后一步之后删除它。"
 "Every send then waits for the in-sync slaves; without that, any failover can lose messages. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.":
@@ -1666,7 +1666,7 @@
 "{0} minInSyncReplicas={1} on every replica limits that to the sends already waiting for a slave, but {2}. Set it with --configure minInSyncReplicas={3}, or accept the risk.":
   "{0}在每个副本上设置 minInSyncReplicas={1}，可把影响限制在已在等待 Slave 的发送，但{2}。请用 --configure minInSyncReplicas={3} 设置，或接受此风险。"
 "the group then refuses writes while any replica is down":
-  "此后任一副本宕机时副本组都会拒绝写入"
+  "此后任一副本宕机时 Broker 组都会拒绝写入"
 ", and the plan keeps your value in {0}":
   "，而方案会保留你在 {0} 中的值"
 "{0} needs {1}={2} on every replica{3}":
@@ -1682,7 +1682,7 @@
 "No message was acknowledged while the slaves were frozen, so no acknowledged message was lost.":
   "Slave 冻结期间没有消息被确认，因此没有丢失已确认的消息。"
 "The master acknowledged {0} alone, after its slaves had left the SyncStateSet. The group has no master until that broker is back.":
-  "Slave 退出 SyncStateSet 后，Master 独自确认了 {0}。在该 Broker 恢复之前，副本组没有 Master。"
+  "Slave 退出 SyncStateSet 后，Master 独自确认了 {0}。在该 Broker 恢复之前，Broker 组没有 Master。"
 "The old settings allowed no loss.":
   "原配置不允许丢失。"
 "The old settings allowed that too: replication was asynchronous.":
@@ -2064,7 +2064,7 @@
 "Find the current controller leader with mqadmin getControllerMetaData. If it is not the same as in the rehearsal, change the order so that the leader is last.":
   "请用 mqadmin getControllerMetaData 查看当前的 Controller Leader。如果与演练时不同，请调整顺序，把 Leader 放在最后。"
 "The controllers assign the roles, so your masters may differ from those in the rehearsal. Find the current master of each group with mqadmin getSyncStateSet. If it is a different broker, swap the two brokers in every step, including the rollback.":
-  "角色由 Controller 分配，因此你的 Master 可能与演练时不同。请用 mqadmin getSyncStateSet 查看每个副本组当前的 Master。如果是另一个 Broker，请在每一步（包括回滚）中对调这两个 Broker。"
+  "角色由 Controller 分配，因此你的 Master 可能与演练时不同。请用 mqadmin getSyncStateSet 查看每个 Broker 组当前的 Master。如果是另一个 Broker，请在每一步（包括回滚）中对调这两个 Broker。"
 " as {0}":
   "（作为 {0}）"
 "This rehearsal runs the reference server{0}, not Apache RocketMQ. To rehearse with Apache RocketMQ{1}, run:":
@@ -2170,7 +2170,7 @@
 ", to ":
   "，"
 "When you run the steps by hand, expect writes to a group to stop for {0}.":
-  "人工执行这些步骤时，预计一个副本组的写入会中断 {0}。"
+  "人工执行这些步骤时，预计一个 Broker 组的写入会中断 {0}。"
 "The rollback failed: {0}":
   "回滚失败：{0}"
 "no acknowledged message was lost":
@@ -2224,7 +2224,7 @@
 "still waiting: {0}{1}":
   "仍在等待：{0}{1}"
 ", in a group that no longer runs: deliver them before you retire it":
-  "，所在副本组已不再运行：请在下线前投递完"
+  "，所在 Broker 组已不再运行：请在下线前投递完"
 "abandoned because no producer answered: {0}":
   "因生产者没有应答而放弃：{0}"
 "due and not delivered: {0}":
@@ -2298,7 +2298,7 @@
 "MasterAddr is {0}.":
   "MasterAddr 是 {0}。"
 "Start no other broker of the group. {0} If its address is listed under two broker ids, it has run on two stores. {1}":
-  "不要启动该副本组的其他 Broker。{0}如果它的地址出现在两个 Broker id 下，说明它曾在两个存储目录上运行。{1}"
+  "不要启动该 Broker 组的其他 Broker。{0}如果它的地址出现在两个 Broker id 下，说明它曾在两个存储目录上运行。{1}"
 "{0} is listed as InSyncReplica (not NotInSyncReplica), with alive=true.":
   "{0} 被列为 InSyncReplica（而不是 NotInSyncReplica），且 alive=true。"
 "A majority of the controllers must be running and able to reach each other. {0}":
@@ -2440,9 +2440,9 @@
 "Release":
   "版本"
 "This is the only group, so the whole cluster refuses writes meanwhile.":
-  "这是唯一的副本组，因此在此期间整个集群都拒绝写入。"
+  "这是唯一的 Broker 组，因此在此期间整个集群都拒绝写入。"
 "Meanwhile, producers send to the other groups, provided that those groups also have the topic.":
-  "在此期间，生产者会发往其他副本组，前提是那些副本组也有该 Topic。"
+  "在此期间，生产者会发往其他 Broker 组，前提是那些 Broker 组也有该 Topic。"
 "None of the steps below stops writes.":
   "以下步骤都不会中断写入。"
 "Downtime begins: writes to {0} stop with this step.":
@@ -2530,7 +2530,7 @@
 "Check that the hosts can reach each other on these ports: {0}":
   "确认各主机能通过这些端口互相访问：{0}"
 "Writes to a group stop {0} times, first at step {1}. Expect {2} for the longest stop.":
-  "副本组的写入共中断 {0} 次，第一次在第 {1} 步。最长的一次预计 {2}。"
+  "Broker 组的写入共中断 {0} 次，第一次在第 {1} 步。最长的一次预计 {2}。"
 "Downtime begins: writes to {0} stop with this entry.":
   "停机开始：{0} 的写入从本项起中断。"
 "Downtime ends: {0} accepts writes again after this entry.":
@@ -2782,11 +2782,11 @@
 "No restart is needed. While this key is set, a user that you delete is created again at the next start.":
   "无需重启。只要还设置着此配置项，被删除的用户就会在下次启动时重新创建。"
 "Upgrade a master/slave cluster with plain_acl.yml, and move it to users and rules and then to controller mode":
-  "升级使用 plain_acl.yml 的主备集群，先迁移到用户和规则，再迁移到 Controller 模式"
+  "升级使用 plain_acl.yml 的主从集群，先迁移到用户和规则，再迁移到 Controller 模式"
 "From 5.3.3 on, brokers ignore plain_acl.yml. In the first stage, the servers are upgraded one at a time and keep their roles, and each broker creates users from its accounts. The cluster can stay like that for any length of time. In the second stage, the controllers start, and each broker group moves to controller mode with its existing data.":
-  "从 5.3.3 起，Broker 忽略 plain_acl.yml。第一阶段逐个升级服务，角色不变，每个 Broker 根据其账号创建用户。集群可以在此状态下运行任意长的时间。第二阶段启动 Controller，各副本组带着现有数据迁移到 Controller 模式。"
+  "从 5.3.3 起，Broker 忽略 plain_acl.yml。第一阶段逐个升级服务，角色不变，每个 Broker 根据其账号创建用户。集群可以在此状态下运行任意长的时间。第二阶段启动 Controller，各 Broker 组带着现有数据迁移到 Controller 模式。"
 "Add replicas to running groups in controller mode":
-  "为运行中的 Controller 模式副本组增加副本"
+  "为运行中的 Controller 模式 Broker 组增加副本"
 "Each new replica gets a copy of its master's commit log, and then starts and catches up. No running server is restarted.":
   "每个新副本先取得 Master 的 CommitLog 的拷贝，然后启动并追上进度。运行中的服务都无需重启。"
 "Add each replica":
@@ -2798,13 +2798,13 @@
 "Without this change, the broker builds its queues from only the last files of the log.":
   "不做此修改，Broker 只会根据 CommitLog 的最后几个文件重建队列。"
 "Move the whole cluster to controller mode: NameServers, controllers, broker groups":
-  "把整个集群迁移到 Controller 模式：NameServer、Controller、副本组"
+  "把整个集群迁移到 Controller 模式：NameServer、Controller、Broker 组"
 "NameServers are upgraded one by one, then the controllers start, then each broker group is upgraded and moved to controller mode with its existing data.":
-  "先逐个升级 NameServer，再启动 Controller，然后升级各副本组，并带着现有数据迁移到 Controller 模式。"
+  "先逐个升级 NameServer，再启动 Controller，然后升级各 Broker 组，并带着现有数据迁移到 Controller 模式。"
 "Upgrade a cluster in controller mode from 5.0.0 or 5.1.0, with slaves fully caught up":
   "从 5.0.0 或 5.1.0 升级 Controller 模式的集群（Slave 已完全追上）"
 "Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the brokers keep running. Then each group refuses writes until its slaves have caught up, stops, and starts again with the new release, the old master first.":
-  "5.1.1 及之后的 Controller 无法读取更早版本的数据。新的 Controller 以空数据启动，Broker 保持运行。随后各副本组拒绝写入，等 Slave 追上后停止，再以新版本启动，原 Master 最先启动。"
+  "5.1.1 及之后的 Controller 无法读取更早版本的数据。新的 Controller 以空数据启动，Broker 保持运行。随后各 Broker 组拒绝写入，等 Slave 追上后停止，再以新版本启动，原 Master 最先启动。"
 "Start new controllers without old data":
   "不带旧数据启动新的 Controller"
 "Stop the controller:":
@@ -2818,7 +2818,7 @@
 "Empty {store}, and restore the backup:":
   "清空 {store}，并恢复备份："
 "Upgrade the broker group":
-  "升级副本组"
+  "升级 Broker 组"
 "Forbid writes to {name}:":
   "禁止写入 {name}："
 "Producers stop sending to {group} within 30 s, when they refresh their routes.":
@@ -2886,25 +2886,25 @@
 "Once the controllers have a leader, check that they report the master immediately:":
   "Controller 选出 Leader 后，确认它们立即报告 Master："
 "Replace DLedger groups with new groups in controller mode":
-  "用 Controller 模式的新副本组取代 DLedger 副本组"
+  "用 Controller 模式的新 Broker 组取代 DLedger Broker 组"
 "New groups in controller mode take over the traffic. The old groups stop when all their messages are consumed, and are retired with their data.":
-  "Controller 模式的新副本组接管流量。旧副本组在消息全部被消费后停止，连同数据一起下线。"
+  "Controller 模式的新 Broker 组接管流量。旧 Broker 组在消息全部被消费后停止，连同数据一起下线。"
 "Start a new group alongside the old one":
-  "在旧副本组旁启动新副本组"
+  "在旧 Broker 组旁启动新 Broker 组"
 "The new group accepts messages from now on. To remove it, first drain it in the way this plan drains the old group.":
-  "新副本组从现在起接收消息。如需移除它，须先像本方案处理旧副本组那样把它排空。"
+  "新 Broker 组从现在起接收消息。如需移除它，须先像本方案处理旧 Broker 组那样把它排空。"
 "Drain and stop the old group":
-  "排空并停止旧副本组"
+  "排空并停止旧 Broker 组"
 "Wait until the master of {group} has delivered its delayed messages and retries, and has no open transaction. No backlog includes them, and they can take 2 hours with the default messageDelayLevel.":
   "等到 {group} 的 Master 投递完延迟消息和重试消息，且没有未决事务。堆积量不包含它们；按默认的 messageDelayLevel 可能需要 2 小时。"
 "Wait until no consumer group has a backlog on {name}, or until its oldest message is older than any consumer needs:":
   "等到所有消费者组在 {name} 上都没有堆积，或其最早的消息已早于任何消费者所需："
 "Empty the DLedger groups, one by one, and restart them in controller mode":
-  "逐个清空 DLedger 副本组，并以 Controller 模式重启"
+  "逐个清空 DLedger Broker 组，并以 Controller 模式重启"
 "Only a DLedger broker can read a DLedger log. Each group is drained, emptied except for its topics and consumer groups, and started again. The other groups take the traffic meanwhile.":
-  "只有 DLedger Broker 能读取 DLedger 日志。各副本组先排空，再清除 Topic 和消费者组以外的数据，然后重新启动。其间流量由其他副本组承担。"
+  "只有 DLedger Broker 能读取 DLedger 日志。各 Broker 组先排空，再清除 Topic 和消费者组以外的数据，然后重新启动。其间流量由其他 Broker 组承担。"
 "Move the broker group to controller mode":
-  "把副本组迁移到 Controller 模式"
+  "把 Broker 组迁移到 Controller 模式"
 "Wait until {store}/config/topics.json and subscriptionGroup.json list every topic and consumer group. A slave copies them from its master every 10 s.":
   "等到 {store}/config/topics.json 和 subscriptionGroup.json 列出所有 Topic 和消费者组。Slave 每 10 秒从 Master 复制一次。"
 "Back up the store to a new folder:":
@@ -2912,7 +2912,7 @@
 "Then remove everything in {store} except config/topics.json and config/subscriptionGroup.json.":
   "然后删除 {store} 中除 config/topics.json 和 config/subscriptionGroup.json 之外的所有内容。"
 "The group's messages are deleted. They have been delivered and consumed, and remain only in the backup.":
-  "该副本组的消息被删除。它们已被投递和消费，此后只存在于备份中。"
+  "该 Broker 组的消息被删除。它们已被投递和消费，此后只存在于备份中。"
 "Unsupported, to show why it fails: open a DLedger store with a plain broker":
   "不受支持（用于演示失败原因）：用普通 Broker 打开 DLedger 存储目录"
 "Only a DLedger broker can read a DLedger log. A plain broker finds no messages in such a store, and may delete its consume queues. This plan only shows what happens.":
@@ -2922,9 +2922,9 @@
 "A plain broker does not read a DLedger log. It starts with an empty log, and deletes the consume queues.":
   "普通 Broker 不读取 DLedger 日志。它会以空 CommitLog 启动，并删除 ConsumeQueue。"
 "Upgrade DLedger groups and keep them in DLedger mode":
-  "升级 DLedger 副本组，并保持 DLedger 模式"
+  "升级 DLedger Broker 组，并保持 DLedger 模式"
 "The servers are upgraded one at a time: NameServers, followers, leaders. The groups elect their own leaders before and after the upgrade, and their data is not changed.":
-  "逐个升级服务：NameServer、Follower、Leader。升级前后副本组都自行选举 Leader，数据不变。"
+  "逐个升级服务：NameServer、Follower、Leader。升级前后 Broker 组都自行选举 Leader，数据不变。"
 "Upgrade each NameServer":
   "逐个升级 NameServer"
 "Upgrade each follower":
@@ -2936,9 +2936,9 @@
 "Upgrade each leader":
   "逐个升级 Leader"
 "Move DLedger groups to controller mode with their messages":
-  "把 DLedger 副本组连同消息迁移到 Controller 模式"
+  "把 DLedger Broker 组连同消息迁移到 Controller 模式"
 "Each group stops, its stores are converted, and the same brokers start in controller mode. Every message keeps its queue and offset. The old stores are kept next to the new ones. The other groups take the traffic meanwhile.":
-  "各副本组停止后转换存储目录，原来的 Broker 再以 Controller 模式启动。每条消息的队列和位点不变。旧的存储目录保留在新目录旁。其间流量由其他副本组承担。"
+  "各 Broker 组停止后转换存储目录，原来的 Broker 再以 Controller 模式启动。每条消息的队列和位点不变。旧的存储目录保留在新目录旁。其间流量由其他 Broker 组承担。"
 "Save the consumer offsets of {name}. You will compare them before you allow writes again:":
   "保存 {name} 的消费位点。重新允许写入之前要与之比较："
 "Keep brokerPermission=4 until the last step. Rollback is possible as long as no new messages are written.":
@@ -2962,7 +2962,7 @@
 "Check that {conf} no longer has brokerPermission=4.":
   "确认 {conf} 中已没有 brokerPermission=4。"
 "New messages are only in the new stores. A rollback to the old stores loses these messages, and consumers receive again what they have read since the group stopped.":
-  "新消息只在新的存储目录中。回滚到旧的存储目录会丢失这些消息，消费者也会再次收到副本组停止以来已读过的消息。"
+  "新消息只在新的存储目录中。回滚到旧的存储目录会丢失这些消息，消费者也会再次收到 Broker 组停止以来已读过的消息。"
 "Upgrade a cluster in controller mode, and move it from accounts in plain_acl.yml to users and rules":
   "升级 Controller 模式的集群，并从 plain_acl.yml 账号迁移到用户和规则"
 "From 5.3.3 on, brokers ignore plain_acl.yml, and aclEnable has no effect. Each broker therefore gets authenticationEnabled and authorizationEnabled with the new release, and creates users from its accounts. NameServers and controllers are upgraded first.":
@@ -2976,7 +2976,7 @@
 "Wait until a broker other than {master.address} is the master:":
   "等到 {master.address} 以外的某个 Broker 成为 Master："
 "Upgrade a master/slave cluster, and move it from accounts in plain_acl.yml to users and rules":
-  "升级主备集群，并从 plain_acl.yml 账号迁移到用户和规则"
+  "升级主从集群，并从 plain_acl.yml 账号迁移到用户和规则"
 "The servers are upgraded one at a time: NameServers, slaves, masters. From 5.3.3 on, brokers ignore plain_acl.yml, and aclEnable has no effect. Each broker therefore gets authenticationEnabled and authorizationEnabled with the new release, and creates users from its accounts. Clients keep their credentials. IP allow lists no longer apply. Message traces and offset queries now need permissions that plain_acl.yml does not list.":
   "逐个升级服务：NameServer、Slave、Master。从 5.3.3 起，Broker 忽略 plain_acl.yml，aclEnable 不再生效。因此每个 Broker 在升级时开启 authenticationEnabled 和 authorizationEnabled，并根据其账号创建用户。客户端的凭据不变。IP 白名单不再生效。消息轨迹和位点查询需要 plain_acl.yml 中没有的权限。"
 "From 5.0.0 on, consumers need slaveReadEnable=true to read from a slave while its master is down.":
@@ -2986,11 +2986,11 @@
 "Do not use kill -9. A killed master can restart with a shorter commit log than its slave's, and a slave that is ahead of its master stops replicating. While the master is down, ordered consumers (MessageListenerOrderly) get nothing from {group}, because only the master grants their queue locks.":
   "不要使用 kill -9。被强制杀掉的 Master 重启后，其 CommitLog 可能比 Slave 的短，而进度超过 Master 的 Slave 会停止复制。Master 停止期间，顺序消费者（MessageListenerOrderly）收不到 {group} 的消息，因为只有 Master 才能授予队列锁。"
 "Upgrade a master/slave cluster and keep its roles":
-  "升级主备集群，角色保持不变"
+  "升级主从集群，角色保持不变"
 "Move master/slave groups to controller mode, with slaves fully caught up":
-  "把主备副本组迁移到 Controller 模式（Slave 已完全追上）"
+  "把主备 Broker 组迁移到 Controller 模式（Slave 已完全追上）"
 "Each group refuses writes until all replicas have the same log. Then its brokers stop, and start again in controller mode with their existing data. The other groups take the traffic meanwhile.":
-  "各副本组拒绝写入，直到所有副本的 CommitLog 相同。随后其 Broker 停止，再带着现有数据以 Controller 模式启动。其间流量由其他副本组承担。"
+  "各 Broker 组拒绝写入，直到所有副本的 CommitLog 相同。随后其 Broker 停止，再带着现有数据以 Controller 模式启动。其间流量由其他 Broker 组承担。"
 "Check that the disk of the logs of {name} has room, and wait until writes have been forbidden for 30 s. The role SLAVE then makes it keep due delayed messages and retries for later, while it still replicates its log.":
   "确认 {name} 的运行日志所在磁盘有足够空间，并等到禁止写入已满 30 秒。角色改为 SLAVE 后，它会把到期的延迟消息和重试消息留待以后处理，同时继续复制 CommitLog。"
 "The output must contain \"update broker config success\". Go on without delay: while a transaction is open, the frozen master can take most of a core and log megabytes of errors per second. The transaction is kept.":
@@ -3000,13 +3000,13 @@
 "Add standalone controllers, keep the old NameServers":
   "增加独立的 Controller，保留旧的 NameServer"
 "The NameServers are not changed. New controllers start, and then each broker group is upgraded and moved to controller mode with its existing data.":
-  "NameServer 不变。先启动新的 Controller，然后升级各副本组，并带着现有数据迁移到 Controller 模式。"
+  "NameServer 不变。先启动新的 Controller，然后升级各 Broker 组，并带着现有数据迁移到 Controller 模式。"
 "Start the controllers":
   "启动 Controller"
 "Wait until the controllers have a leader:":
   "等到 Controller 选出 Leader："
 "Move master/slave groups to controller mode, by copying each master's store to its slaves":
-  "把主备副本组迁移到 Controller 模式（把 Master 的存储目录复制给 Slave）"
+  "把主备 Broker 组迁移到 Controller 模式（把 Master 的存储目录复制给 Slave）"
 "Slaves that are too far behind do not have to catch up: they get a copy of the stopped master's store.":
   "落后太多的 Slave 无需追赶：它们直接取得已停止的 Master 的存储目录的拷贝。"
 "If storePathCommitLog is outside the store, back up the commit log too.":
@@ -3020,11 +3020,11 @@
 "If storePathCommitLog is outside the store, copy the commit log in the same way.":
   "如果 storePathCommitLog 在存储目录之外，用同样的方法复制 CommitLog。"
 "Move master/slave groups to controller mode with slaves that lag behind, the master first":
-  "把主备副本组迁移到 Controller 模式（Slave 有落后，Master 先启动）"
+  "把主备 Broker 组迁移到 Controller 模式（Slave 有落后，Master 先启动）"
 "Wrong order, to show the loss: a slave that lags behind starts before the old master":
   "错误顺序（用于演示丢失）：落后的 Slave 先于原 Master 启动"
 "Controllers elect the first broker of a group that starts. A slave that lags behind becomes master, and the messages that only the old master has are lost. This plan only shows the loss.":
-  "Controller 会选举副本组中最先启动的 Broker。落后的 Slave 成为 Master，只有原 Master 才有的消息就会丢失。本方案仅用于演示丢失。"
+  "Controller 会选举 Broker 组中最先启动的 Broker。落后的 Slave 成为 Master，只有原 Master 才有的消息就会丢失。本方案仅用于演示丢失。"
 "Upgrade NameServers and controllers, and keep the brokers as they are":
   "升级 NameServer 和 Controller，Broker 保持不变"
 "The servers are upgraded one at a time. A NameServer with an embedded controller is treated as a controller. The controller leader is upgraded last, so that only one election is needed.":
@@ -3072,9 +3072,9 @@
 "WARNING:{0}":
   "警告：{0}"
 "each group":
-  "每个副本组"
+  "每个 Broker 组"
 "group {0}":
-  "副本组 {0}"
+  "Broker 组 {0}"
 "No file was given for the {0} {1}: it runs with default settings here. If it has a file, add --{2} <file>.":
   "没有提供 {0} {1} 的文件，因此它在这里以默认配置运行。如果有文件，请加上 --{2} <file>。"
 "No file was given for the {0}s {1}: they run with default settings here. If they have files, add --{2} <file>.":
@@ -3128,7 +3128,7 @@
 "With three replicas, that setting can stop writes for over a minute after a failover: see docs/concepts.md.":
   "三副本时，该设置可能使主备切换后的写入中断超过一分钟，见 docs/concepts.zh-CN.md。"
 "a group of two brokers then refuses writes after a failover until its second replica is back":
-  "两副本的副本组在主备切换后会拒绝写入，直到第二个副本恢复"
+  "两副本的 Broker 组在主备切换后会拒绝写入，直到第二个副本恢复"
 "message":
   "条消息"
 "acknowledged message":
@@ -3504,13 +3504,13 @@
 "every check":
   "每项检查"
 "A crash can hide acknowledged messages. {0}=true may prevent that, but is unproved, so the plan does not set it.":
-  "崩溃可能使已确认的消息不可见。{0}=true 或许能避免，但未经证实，因此计划不设置它。"
+  "崩溃可能使已确认的消息不可见。{0}=true 或许能避免，但未经证实，因此方案不设置它。"
 "What a failure costs":
   "故障的代价"
 "Settings":
   "配置"
 "To decide":
-  "待决定"
+  "待决事项"
 "Accepted":
   "已接受"
 "brokers of {0}":
@@ -3537,8 +3537,8 @@
   "；"
 "no":
   "否"
-"yes":
-  "是"
+"for a time not measured":
+  "会中断，时长未测量"
 "{0} here":
   "演练中 {0}"
 "comparing acknowledged messages with stored messages":
@@ -3554,7 +3554,7 @@
 "The rehearsal takes {0}{1}. Your hosts are not contacted.":
   "演练需要 {0}{1}。不会连接你的主机。"
 "Your files or the plan need a correction in any case, which --dry-run shows at once.":
-  "无论结果如何，你的文件或计划都需要修正；--dry-run 会立即列出。"
+  "无论结果如何，你的文件或方案都需要修正；--dry-run 会立即列出。"
 "measuring what failures cost before and after the upgrade":
   "正在测量升级前后各种故障的代价"
 "rolling back step {0} of {1}: {2}":
@@ -3562,7 +3562,7 @@
 "step {0} of {1}: {2}":
   "第 {0} 步（共 {1} 步）：{2}"
 "Plan {0}, from {1} to {2}.":
-  "计划 {0}，从 {1} 到 {2}。"
+  "方案 {0}，从 {1} 到 {2}。"
 "Judged again from the saved rehearsal of {0}, with {1}. Another --name rehearses anew.":
   "本结论依据 {0} 保存的演练（{1}）重新判定。换一个 --name 即可重新演练。"
 "trial failover: killing the masters, and waiting for an election":
@@ -3612,17 +3612,17 @@
 "Master killed":
   "Master 被杀掉"
 "Master cut off":
-  "Master 被隔离"
+  "Master 断网"
 "Slave stopped":
   "Slave 停止"
 "In {0}":
-  "副本组 {0}"
+  "Broker 组 {0}"
 "Before: {0}":
   "升级前：{0}"
 "After: {0}":
   "升级后：{0}"
 "no group":
-  "没有此副本组"
+  "没有此 Broker 组"
 "no slave":
   "没有 Slave"
 "not measured; expect LOST messages":
@@ -3976,7 +3976,7 @@
 "retired":
   "下线"
 "Nothing to do: by your files, the servers already have the release and the mode of the plan {0}.":
-  "无需操作：根据你的文件，各服务已经处于计划 {0} 的版本和模式。"
+  "无需操作：根据你的文件，各服务已经处于方案 {0} 的版本和模式。"
 "The steps change only these groups: {0}.":
   "这些步骤只变更以下 Broker 组：{0}。"
 "Are these hosts different machines: {0}? Your files do not show it, so the effect of losing one is unknown. Write each host the same way everywhere, or name the host of each broker's file with --host or --hosts-by-folder.":
@@ -3998,7 +3998,7 @@
 "This rollback adds a known issue of the old release. {0}":
   "此次回滚会引入旧版本的一个已知问题。{0}"
 "Step {0} elects a master while its group accepts writes. {1} To rule that out, forbid writes to all replicas before that step.":
-  "第 {0} 步在副本组接受写入时选举 Master。{1} 要排除这种情况，请在该步骤之前禁止向所有副本写入。"
+  "第 {0} 步在 Broker 组接受写入时选举 Master。{1} 要排除这种情况，请在该步骤之前禁止向所有副本写入。"
 "The steps of the rollback":
   "回滚的步骤"
 "In a new shell, first paste the block \"In every new shell\" of the maintenance window.":
@@ -4074,13 +4074,13 @@
 "{0} still has the epochs of an earlier time in controller mode, and can truncate its log.":
   "{0} 仍有上一次处于 Controller 模式时的 epoch，可能截断自己的 CommitLog。"
 "Before the group enters controller mode again, add \"set leftovers aside: replicas\" and \"forget group: master\".":
-  "请在副本组再次进入 Controller 模式之前添加 \"set leftovers aside: replicas\" 和 \"forget group: master\"。"
+  "请在 Broker 组再次进入 Controller 模式之前添加 \"set leftovers aside: replicas\" 和 \"forget group: master\"。"
 "Keep or copy the epoch file together with the commit log, or unset enableControllerMode before this step.":
   "请把 epoch 文件与 CommitLog 一起保留或复制，或在本步骤之前删除 enableControllerMode。"
 "{0} gets a new broker id, and the controllers elect only the old ones. {1} can stay without a master.":
   "{0} 会得到新的 Broker id，而 Controller 只选举旧的 id。{1} 可能一直没有 Master。"
 "Keep brokerIdentity. If the group has left controller mode meanwhile, add \"forget group: master\" before this step.":
-  "请保留 brokerIdentity。如果副本组其间离开过 Controller 模式，请在本步骤之前添加 \"forget group: master\"。"
+  "请保留 brokerIdentity。如果 Broker 组其间离开过 Controller 模式，请在本步骤之前添加 \"forget group: master\"。"
 "{0} copies the log again, but leaves the older messages out of its queues. Consumers miss them once it is master.":
   "{0} 会重新复制 CommitLog，但较早的消息不会进入它的队列。它成为 Master 后，消费者会漏掉这些消息。"
 "Remove the queues too: use \"clear: { except: [config, brokerIdentity] }\" and \"seed\".":
@@ -4114,11 +4114,11 @@
 "If this shows {0} as MasterAddr, skip the next command:":
   "如果这里显示 MasterAddr 是 {0}，请跳过下一条命令："
 "Return groups from controller mode to fixed roles":
-  "把副本组从 Controller 模式恢复为固定角色"
+  "把 Broker 组从 Controller 模式恢复为固定角色"
 "Each group refuses writes until its earlier master has every message and is master again. Then its brokers restart with their earlier release and settings. The NameServers, the controllers and the other groups stay as they are.":
-  "各副本组拒绝写入，直到原来的 Master 拥有全部消息并重新成为 Master。随后其 Broker 以原来的版本和设置重启。NameServer、Controller 和其他副本组保持不变。"
+  "各 Broker 组拒绝写入，直到原来的 Master 拥有全部消息并重新成为 Master。随后其 Broker 以原来的版本和设置重启。NameServer、Controller 和其他 Broker 组保持不变。"
 "Return the broker group to fixed roles":
-  "把副本组恢复为固定角色"
+  "把 Broker 组恢复为固定角色"
 "If a replica cannot get in sync, stay in controller mode until you have rebuilt it: see resync-replica in docs/reference/procedures.md.":
   "如果某个副本无法同步，请留在 Controller 模式，直到重建了该副本：见 docs/reference/procedures.md 中的 resync-replica。"
 "The epoch files no longer describe the log. To return to controller mode, finish these steps, and plan a new move.":
@@ -4126,11 +4126,11 @@
 "Add NameServers":
   "添加 NameServer"
 "The new NameServers start. Then each group in turn refuses writes, and its brokers restart with the new list of NameServers. Give clients that list only after the last step.":
-  "先启动新的 NameServer。然后各副本组依次拒绝写入，其 Broker 以新的 NameServer 列表重启。请在最后一步之后才把该列表交给客户端。"
+  "先启动新的 NameServer。然后各 Broker 组依次拒绝写入，其 Broker 以新的 NameServer 列表重启。请在最后一步之后才把该列表交给客户端。"
 "Start the new NameServers":
   "启动新的 NameServer"
 "Register the broker group with the new NameServers":
-  "让副本组向新的 NameServer 注册"
+  "让 Broker 组向新的 NameServer 注册"
 "Can you do without the older messages on {0}? A replica that starts with an empty store may copy only the newest file of the log, and consumers miss the rest if it becomes master. To rule that out, give it a copy of the master's log before it starts.":
   "{0} 上可以没有较早的消息吗？以空存储启动的副本可能只复制 CommitLog 的最新文件，它成为 Master 后，消费者会漏掉其余消息。要排除这种情况，请在它启动之前给它一份 Master 的 CommitLog 拷贝。"
 "{0} no longer registers with {1}, so the clients that ask that NameServer cannot find it.":

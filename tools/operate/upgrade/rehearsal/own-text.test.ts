@@ -50,7 +50,7 @@ test('a measured outage that the runbook does not announce prevents "go ahead"',
   const { files, runbook } = await runbookForFiles(pair, releases);
   assert.deepEqual(
     runbook.overview.map((cells) => cells[3]),
-    ['Writes stop', 'no', '2 to 9 minutes by hand', 'yes'],
+    ['Writes stop', 'no', '2 to 9 minutes by hand', 'for a time not measured'],
   );
   const times = files.script.map((step, i) => ({ step, fromMs: i * 5_000, untilMs: (i + 1) * 5_000 }));
   const conclusionWithGapIn = (number: number) => {

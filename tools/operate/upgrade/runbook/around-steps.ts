@@ -10,7 +10,7 @@ import { type TaskSection, platformOfMember, type PlatformTask, taskTitles } fro
 import type { UpgradeInput } from '../site/server.ts';
 import {
   addedIssuesOf,
-  addedIssueTexts,
+  withWorkaround,
   needsAcceptance,
   riskOfIssue,
   riskTexts,
@@ -62,7 +62,7 @@ export interface RunbookSections {
   readonly settlement: AcceptanceResult;
   /** What the cluster can lose after the upgrade, as far as that is known without a trial. */
   readonly exposure: DataLossExposure;
-  /** The serious known issues that the cluster has only after the upgrade, with their workarounds. */
+  /** The known issues that the cluster has only after the upgrade, with their workarounds. */
   readonly addedIssues: readonly string[];
   /** The guarantees that the plan changes. `dangers` and `decisions` announce all of them. */
   readonly changes: readonly PlannedGuaranteeChange[];
@@ -181,7 +181,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     questions: [...releaseQuestions, ...unanswered],
     settlement,
     exposure: assessDataLossExposure(files, { remaining, added: issues }, settlement),
-    addedIssues: addedIssueTexts(issues),
+    addedIssues: issues.map(withWorkaround),
     changes,
     preparation: sections(preparation),
     verification: sections(verificationSections(files)),

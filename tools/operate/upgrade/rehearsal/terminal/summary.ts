@@ -48,7 +48,7 @@ export function lastScreen(input: ScreenInput): string {
   const blocks = [
     [
       ...wrapped(t`Result: ${[conclusion.text, ...conclusion.changes].reduce(joinSentences)}`),
-      ...[...obstacles, ...questions].flatMap((text) => wrapped(text, '- ')),
+      ...obstacles.flatMap((text) => wrapped(text, '- ')),
       ...wrapped(context.reduce(joinSentences)),
     ],
     tableLines(overview),
@@ -57,7 +57,7 @@ export function lastScreen(input: ScreenInput): string {
       ...settingsLines(decision.settings),
       ...section(t`Can lose`, standingLossSentences(runbook.exposure, decision.groups, entries)),
       ...section(t`Accepted`, decision.accepted.map(acceptedText), entryLinesMax),
-      ...openLines(decision.open),
+      ...openLines(questions, decision.open),
       ...section(t`Not tested`, notTested === null ? [] : [notTested.join(t`; `)]),
       ...labelled(t`Runbook`, packed(path.join(folder, 'runbook.html'), rollbackRiskSummary(runbook.backWarnings))),
       ...section(t`Next`, [next]),
@@ -80,13 +80,13 @@ function settingsLines(diffs: readonly SettingsDiff[]): string[] {
 const acceptedText = ({ name, text, summary = text }: AcceptableRisk) => `${upgradeFindingPrefix}${name}: ${summary}`;
 
 /** The entries are YAML, with their explanations as comments. An empty reason is refused, so the user has to write one. */
-function openLines(open: readonly AcceptableRisk[]): string[] {
+function openLines(questions: readonly string[], open: readonly AcceptableRisk[]): string[] {
   const entries = open.flatMap(({ name, text, summary = text }) => [
     `- { finding: ${upgradeFindingPrefix}${name}, reason: "" }`,
     ...fitted(summary, width - 4, entryLinesMax).map((line) => `  # ${line}`),
   ]);
   const how = t`See "Open decisions" in the runbook. To accept one, copy its entry into a file, and write the reason:`;
-  return open.length === 0 ? [] : [...section(t`To decide`, [how]), ...entries];
+  return [...section(t`To decide`, open.length === 0 ? questions : [...questions, how]), ...entries];
 }
 
 function nextStep({ runbook, problems, notTested, folder, name, argv }: ScreenInput): NextStep {

@@ -126,7 +126,7 @@ function rollbackCells({ script, from, outages, rehearsed }: OverviewInput): [ch
   if (end !== undefined) return [t`only before step ${end.number}`, ''];
   if (script.every(({ rollback }) => rollback === null)) return [t`none in this plan`, ''];
   const change = t`${from}, original files`;
-  const planned = outages.length > 0 ? t`yes` : t`no`;
+  const planned = outages.length > 0 ? t`for a time not measured` : t`no`;
   if (rehearsed === null) return [change, planned];
   if (rehearsed.wayBack?.failure !== null) return [rehearsed.wayBack ? t`failed` : t`not rehearsed`, ''];
   const measured = (rehearsed.outages ?? []).filter(({ isRollback }) => isRollback);

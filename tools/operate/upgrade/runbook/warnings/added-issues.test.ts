@@ -63,13 +63,14 @@ test('a move into controller mode is warned of the losses of either release', as
   );
 });
 
-test('the runbook lists every loss that its verdict counts, and the outages that have a workaround', async () => {
+test('the runbook lists every issue that its verdict counts', async () => {
   const { written } = await dryRunOf(fixed, { from: '4.9.7', to: '5.3.3', goal: 'controller-mode' });
   const page = String(written.get('runbook.md'));
   const listed = /### Known issues that this upgrade adds\n((?:- .*\n)+)/.exec(String(written.get('findings.md')))![1]!;
   const losses = knownIssues().filter(({ harm, title }) => harm === 'lost' && listed.includes(title.slice(0, -1)));
   const rare = losses.filter(({ trigger }) => trigger === undefined);
   assert.match(page, new RegExp(`of which this upgrade adds ${rare.length}\\.`));
+  assert.match(page, new RegExp(`adds ${listed.match(/^- /gm)!.length} confirmed issues`));
   assert.match(listed, /^- As soon as one topic has a message type/);
   assert.match(listed, /Avoid attributes such as message\.type/);
   assert.match(page, /or accept the risk\. With three replicas/);

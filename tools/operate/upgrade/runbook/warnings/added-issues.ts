@@ -42,24 +42,12 @@ export const needsAcceptance = (issue: KnownIssue): boolean =>
     ? issue.harm === 'lost'
     : harmsWithoutCoincidence(issue) && (issue.harm === 'lost' || issue.always !== true);
 
-/**
- * Returns a description, with its workaround, of each issue that loses messages or must be accepted, and of each issue that causes an
- * outage which an operator can avoid or end.
- */
-export function addedIssueTexts(issues: readonly KnownIssue[]): string[] {
-  return issues
-    .filter(
-      (issue) => issue.harm === 'lost' || needsAcceptance(issue) || (issue.harm === 'stopped' && issue.avoid !== null),
-    )
-    .map(withWorkaround);
-}
-
 export function riskOfIssue({ id, title, affected }: KnownIssue): AcceptableRisk {
   const text = translated(title);
   return { name: id, text, summary: t`${text} Affected: ${releaseRangeText(affected)}.` };
 }
 
-const withWorkaround = (issue: KnownIssue) =>
+export const withWorkaround = (issue: KnownIssue): string =>
   `${titleWithEvidence(issue)} ${workaroundText(issue) ?? t`There is no workaround.`}`;
 
 /**
