@@ -35,6 +35,11 @@ shows:
     steps: [a consumer that continues at offset]
     failure:
       - { kind: assertion, id: [consumer-continues], fields: { queueEnd: '5' } }
+  # The scenario has seen the replica copy the last file, which happened to have no message of one queue.
+  - scenarios: [sync-from-last-file-after-events]
+    sometimes: true
+    failure:
+      - { kind: violation, check: [slave-ends], fields: { lacks: whole queues } }
   - log: 'delete file\[REF:0\] \S+/commitlog/'
     failure:
       - { kind: violation, check: [replica-queues], id: [restarted] }
@@ -46,8 +51,8 @@ shows:
     logs: ['Restarts with .*(queues|log) missing', 'delete file\[REF:0\] \S+/commitlog/\d+ OK, W:[1-9]']
     loses: { traits: [in-log], atMost: 10 }
 note: >-
-  It needs a queue without a message in the log that the replica copies: by default, none for 72 hours. By the source, syncFromLastFile and
-  forced cleaning of a full disk have the same effect. The scenario lost nothing without the expiry, or with one message before the election
+  It needs a queue without a message in the log that the replica copies: by default, none for 72 hours. A replica with syncFromLastFile
+  lacks such queues too, and by the source, forced cleaning of a full disk has the same effect. The scenario lost nothing without the expiry, or with one message before the election
   (one run each). A fix needs a new step, in which a slave asks for the ends of the master's queues before it can be elected.
 audit:
   leavesDamage: true

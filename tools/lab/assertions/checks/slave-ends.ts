@@ -35,6 +35,7 @@ export const slaveEnds = defineCheck({
     return await lastPoll(`slaves serve ${topic} as their master does`, look, behind, trial.deadlines.online);
   },
   violations: behind,
+  fields: (queues) => ({ lacks: queues.every(({ end }) => end === 0) ? 'whole queues' : 'last messages' }),
 });
 
 function behind(queues: readonly { readonly end: number; readonly wanted: number }[]) {

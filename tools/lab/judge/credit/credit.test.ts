@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ViolatedInvariant } from '../../../base/failure.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
+import { slaveEnds } from '../../assertions/checks/index.ts';
 import { attributeFailuresToIssues } from './credit.ts';
 
 function isExplained(violations: readonly ViolatedInvariant[]): boolean {
@@ -18,4 +19,17 @@ function isExplained(violations: readonly ViolatedInvariant[]): boolean {
 test('a violation that an issue causes only beside another is not explained alone', () => {
   assert.equal(isExplained([{ check: 'filter' }, { check: 'contents', id: 'keys-missing' }]), true);
   assert.equal(isExplained([{ check: 'filter' }]), false);
+});
+
+test('a replica that began at the last file is known to lack whole queues, but not the last messages of one', () => {
+  const isKnown = (end: number) => {
+    const violations = [
+      { check: 'slave-ends', fields: slaveEnds.fields!([{ slave: 'b', queueId: 2, end, wanted: 524 }]) },
+    ];
+    const failed = [{ text: '', details: { kind: 'violation', message: '', violations } as const }];
+    const broker = { name: 'b', settings: [{ enableControllerMode: true }], logs: () => [] };
+    const scenario = { id: 'sync-from-last-file-after-events', failed };
+    return attributeFailuresToIssues(scenario, knownIssues(), [broker])[0]?.isComplete === true;
+  };
+  assert.deepEqual([0, 523].map(isKnown), [true, false]);
 });
