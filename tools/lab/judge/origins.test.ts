@@ -52,6 +52,18 @@ test('lost messages have one origin for each broker and term', () => {
   ]);
 });
 
+test('an unanswered send after an election was stored by the former master, if that one delivered it', () => {
+  const history = [record(1, 'broker-a-0'), record(10, 'broker-a-1')];
+  const send: SendAttempt = { ...attempt(15), outcome: 'unknown', sentMs: 12, offsetMsgId: null };
+  const storerIf = (...deliveredBy: string[]) => {
+    const early: Violation = { check: 'given-out-stays', text: '', rows: [], keys: ['k15'], deliveredBy };
+    return withMessageOrigins(early, [send], { history, brokers }).origins![0]!.broker;
+  };
+  assert.equal(storerIf('127.0.0.1:1'), 'broker-a-0');
+  assert.equal(storerIf('127.0.0.1:2'), 'broker-a-1');
+  assert.equal(storerIf(), 'broker-a-1');
+});
+
 test("the successor of a broker comes from its own group's terms", () => {
   const ofB = (atMs: number, master: string) => ({ ...record(atMs, master), group: 'broker-b', ids: { 'b-1': 7 } });
   const history = [record(1, 'broker-a-0'), ofB(2, 'b-0'), ofB(10, 'b-1')];

@@ -19,19 +19,20 @@ export function withMessageOrigins(
   const counts = ({ outcome }: SendReceipt) => (isLoss(violation) ? outcome === 'SEND_OK' : outcome !== 'refused');
   const matchingSends = sends.filter((send) => keys.has(send.key) && counts(send));
   if (matchingSends.length === 0) return violation;
-  const hasKeys = isLoss(violation) && violation.check !== 'no-acknowledged-loss';
   const byGroup = Map.groupBy(matchingSends, ({ brokerName }) => brokerName);
-  const origins = [...byGroup.values()].flatMap((ofGroup) => originsOf(ofGroup, group, hasKeys, traits));
+  const origins = [...byGroup.values()].flatMap((ofGroup) => originsOf(violation, ofGroup, group, traits));
   // Only losses are matched to known issues message by message, so other violations omit the long list of sends.
   return { ...violation, origins: isLoss(violation) ? origins : origins.map(({ sends: _sends, ...rest }) => rest) };
 }
 
 function originsOf(
+  violation: Violation,
   attempts: readonly SendReceipt[],
   { history, brokers }: Group,
-  hasKeys: boolean,
   traits?: Traits,
 ): MessageOrigin[] {
+  const hasKeys = isLoss(violation) && violation.check !== 'no-acknowledged-loss';
+  const deliverers = new Set(violation.deliveredBy?.map((address) => brokers.get(address)));
   const terms = masterTerms(history, attempts[0]!.brokerName);
   const starts = history.flatMap((event) => (event.kind === 'process' && event.release !== undefined ? event : []));
   // Prefer sends with a response, because the others do not show which broker stored the message, or when.
@@ -39,7 +40,9 @@ function originsOf(
   const stored = (answered.length > 0 ? answered : attempts).map((attempt) => {
     const atMs = answered.length > 0 ? attempt.answeredMs : attempt.sentMs;
     const begun = terms.filter(({ seenMs }) => seenMs <= atMs);
-    const broker = storingBrokerName(attempt, brokers) ?? begun.at(-1)?.broker ?? attempt.brokerName;
+    // A producer with an old route still sends to a replaced master, which then is the one that delivers the message.
+    const addressed = begun.findLast(({ broker }) => deliverers.has(broker)) ?? begun.at(-1);
+    const broker = storingBrokerName(attempt, brokers) ?? addressed?.broker ?? attempt.brokerName;
     const release = starts.findLast((start) => start.process === broker && start.atMs <= atMs)?.release;
     return { attempt, broker, release, atMs, term: masterTermIndexAt(terms, broker, atMs) };
   });

@@ -225,6 +225,8 @@ export interface Violation extends ViolatedInvariant {
    * the messages (`origins`).
    */
   readonly keys?: readonly string[];
+  /** The addresses of the masters that delivered the affected messages. */
+  readonly deliveredBy?: readonly string[];
   readonly text: string;
   /** The violation's text without the example rows. Absent if the text has no rows. */
   readonly summary?: string;
@@ -241,14 +243,18 @@ export function queueName(row: {
   return `${row.topic}/${row.brokerName}/${row.queueId}`;
 }
 
-/** The times of the first and the last of some deliveries. */
-export function deliverySpan(rows: readonly Delivery[]): [first: number, last: number] {
+/** Says when some messages were delivered, and by which masters. */
+export function deliveryMarks(rows: readonly Delivery[]): Required<Pick<Marks, 'deliveredMs' | 'deliveredBy'>> {
   const times = rows.map(({ readMs }) => readMs).sort((a, b) => a - b);
-  return [times[0]!, times.at(-1)!];
+  const masters = rows.flatMap(({ address, isFromSlave }) => (isFromSlave ? [] : address));
+  return { deliveredMs: [times[0]!, times.at(-1)!], deliveredBy: [...new Set(masters)] };
 }
 
 /** The fields by which a violation is classified and matched with known issues. */
-type Marks = Pick<Violation, 'id' | 'fields' | 'keys' | 'dependsOnTiming' | 'isOvertaken' | 'deliveredMs'>;
+type Marks = Pick<
+  Violation,
+  'id' | 'fields' | 'keys' | 'dependsOnTiming' | 'isOvertaken' | 'deliveredMs' | 'deliveredBy'
+>;
 
 export function exampleRows(rows: readonly object[]): string[] {
   return rows.slice(0, 3).map((row) => JSON.stringify(row));

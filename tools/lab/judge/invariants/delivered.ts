@@ -1,4 +1,4 @@
-import { type Delivery, deliverySpan, type Violation, violation } from '../history/ledger.ts';
+import { type Delivery, deliveryMarks, type Violation, violation } from '../history/ledger.ts';
 
 /**
  * Checks that brokers deliver only messages that no failover can truncate. Returns one violation for each broker that
@@ -16,12 +16,12 @@ export function checkDeliveredMessagesKept(
   const gone = given.filter((row) => !there.has(row.key) && !mayGo(row));
   return [...Map.groupBy(gone, giverOf)].map(([giver, rows]) => {
     const count = new Set(rows.map(({ key }) => key)).size;
-    const deliveredMs = deliverySpan(rows);
+    const marks = deliveryMarks(rows);
     // oxlint-disable-next-line no-restricted-globals -- formats a given time
-    const [first, last] = deliveredMs.map((ms) => new Date(ms).toISOString().slice(11));
+    const [first, last] = marks.deliveredMs.map((ms) => new Date(ms).toISOString().slice(11));
     const when = first === last ? `at ${first}` : `from ${first} to ${last}`;
     const what = `${giver} delivered ${count} messages to consumers too early, ${when}, and no master has them now`;
-    return violation('given-out-stays', what, rows, { keys: rows.map(({ key }) => key), deliveredMs });
+    return violation('given-out-stays', what, rows, { keys: rows.map(({ key }) => key), ...marks });
   });
 }
 

@@ -1,7 +1,7 @@
 import {
   type SendAttempt,
   type Delivery,
-  deliverySpan,
+  deliveryMarks,
   queueName,
   type Violation,
   occurrenceViolations,
@@ -44,7 +44,7 @@ export function checkOneMessagePerOffset(
   const rows = conflicts.map(({ place, first, later }) => ({ place, firstKey: first.key, laterKey: later.key }));
   return violationsFromRows('one-value-per-place', rows, 'queue offsets returned different messages', {
     keys: affected.map(({ key }) => key),
-    ...(affected.every((row) => 'readMs' in row) && { deliveredMs: deliverySpan(affected) }),
+    ...(affected.every((row) => 'readMs' in row) && deliveryMarks(affected)),
   });
 }
 
