@@ -4,7 +4,7 @@ role: broker
 hits:
   modes: [controller]
 affected: '>=5.1.1 <=5.5.1'
-seen: [5.3.3]
+seen: [5.3.3, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#startBasicService (requests an election since 5.1.1)
@@ -14,7 +14,8 @@ avoid:
   fromSource: true
 cause: >-
   The broker sends its first heartbeat and its election request concurrently. If the controller handles the request first, it considers
-  the broker dead. With a timeout below 5 s, that heartbeat has expired by the next attempt, and the race repeats.
+  the broker dead. With a timeout below 5 s, that heartbeat has expired by the next attempt, and the race repeats. If the controller
+  elects the broker on its own meanwhile, the broker sends no heartbeat until that attempt, and is replaced.
 references: [https://github.com/apache/rocketmq/issues/5045]
 proof:
   scenario: unclean-election
@@ -32,6 +33,12 @@ shows:
     log: 'Failed to start replicasManager, retry times:5, current state:REGISTER_TO_CONTROLLER_DONE'
     failure:
       - { kind: timeout }
+    sometimes: true
+  # The broker became master while it was still waiting to repeat its request.
+  - scenarios: [unclean-election-after-events]
+    log: 'Begin to change to master(?:(?!First time sync controller)[^])*?retry times:\d+, current state:REGISTER_TO_CONTROLLER_DONE'
+    failure:
+      - { kind: failover }
     sometimes: true
 note: >-
   Observed with controllerHeartBeatTimeoutMills=2000: six refusals in a row.

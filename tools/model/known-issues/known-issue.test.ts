@@ -65,7 +65,7 @@ test('every id, check and field that an issue refers to is in the source of the 
       .flatMap(({ check = [] }) => check)
       .map(
         (check) =>
-          String.raw`(violation\(|violationsFromRows\(|occurrenceViolations\(|countedViolation\(|check:)\s*'${check}'`,
+          String.raw`(violation\(|violationsFromRows\(|occurrenceViolations\(|countedViolation\(|check:|defineCheck\(\{\s+id:)\s*'${check}'`,
       ),
     ...signatures
       .flatMap(({ fields = {} }) => Object.keys(fields))

@@ -18,7 +18,7 @@ const causeMs = 20_000;
  */
 export function attributeToFailover(thrown: unknown, trial: Trial): unknown {
   if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
-  if (isSafetyFailure(thrown.details)) return thrown;
+  if (isSafetyFailure(thrown.details) || thrown.details.kind === 'failover') return thrown;
   const [first] = unexpectedFailovers(trial.cluster.observer.history, trial.group);
   return first === undefined ? thrown : failoverFailure(first, thrown);
 }
