@@ -22,6 +22,8 @@ export type PollerOptions = Omit<BaseClientOptions, 'namesrvAddrs' | 'addressBoo
 const pollMs = 250;
 /** An upper bound on the time that a broker takes to switch roles. */
 const roleSwitchMs = 5_000;
+const isWithinRoleSwitch = (sinceMs: number): boolean =>
+  Date.now() - sinceMs < roleSwitchMs * starvationMonitor.stretch();
 /** The average rate at which the poller may read each broker's log files, so that a long log is read less often. */
 const logBytesPerMs = 8_000;
 
@@ -36,8 +38,11 @@ export class Poller implements AsyncDisposable {
   readonly #requests = new Map<string, SharedRequest<unknown>>();
   /** The last recorded event of each server and group, as JSON. */
   readonly #last = new Map<string, string>();
-  /** For each broker, its current process id and the master epoch in that process's first response. */
-  readonly #first = new Map<string, { readonly pid: number | null; readonly masterEpoch: number | null }>();
+  /** For each broker, its current process id, the master epoch in that process's first response, and when it last gave that. */
+  readonly #first = new Map<
+    string,
+    { readonly pid: number | null; readonly masterEpoch: number | null; untilMs: number }
+  >();
   /** The last epoch that each broker reported as a slave, and when. */
   readonly #lastSlaveEpochs = new Map<string, { readonly epoch: number | null; readonly untilMs: number }>();
   /**
@@ -142,11 +147,14 @@ export class Poller implements AsyncDisposable {
     const masterEpoch = epochs.brokerId === MASTER_ID ? lastEpoch : null;
     if (masterEpoch === null) this.#lastSlaveEpochs.set(broker.name, { epoch: lastEpoch, untilMs: Date.now() });
     const pid = this.#observed.pidOf(broker);
-    if (this.#first.get(broker.name)?.pid !== pid) this.#first.set(broker.name, { pid, masterEpoch });
+    if (this.#first.get(broker.name)?.pid !== pid) this.#first.set(broker.name, { pid, masterEpoch, untilMs: 0 });
+    const first = this.#first.get(broker.name)!;
+    if (masterEpoch === first.masterEpoch) first.untilMs = Date.now();
     // Decide whether the broker really claims to be master. A broker that has just started reports the role from its
     // configuration until the controllers assign one, and that does not count as a claim.
-    const isRealClaim =
-      masterEpoch !== this.#first.get(broker.name)!.masterEpoch && !this.#hasJustChanged(broker, masterEpoch);
+    // If it resumes its epoch, it deletes that entry and writes it again, and shows the one before in between.
+    const isResuming = (masterEpoch ?? 0) < (first.masterEpoch ?? 0) && isWithinRoleSwitch(first.untilMs);
+    const isRealClaim = masterEpoch !== first.masterEpoch && !isResuming && !this.#hasJustChanged(broker, masterEpoch);
     if (masterEpoch !== null && isRealClaim)
       this.#record(broker, { kind: 'claim', broker: broker.name, group: broker.group!, masterEpoch });
     return epochs;
@@ -198,11 +206,7 @@ export class Poller implements AsyncDisposable {
    */
   #hasJustChanged({ name }: ObservedServer, epoch: number | null): boolean {
     const copied = this.#lastSlaveEpochs.get(name);
-    return (
-      copied !== undefined &&
-      copied.epoch === epoch &&
-      Date.now() - copied.untilMs < roleSwitchMs * starvationMonitor.stretch()
-    );
+    return copied !== undefined && copied.epoch === epoch && isWithinRoleSwitch(copied.untilMs);
   }
 
   /** Adds the event to the history if it differs from this server's previous one. */
