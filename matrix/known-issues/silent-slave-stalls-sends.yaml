@@ -33,6 +33,10 @@ shows:
     steps: [the slave leaves the SyncStateSet]
     failure:
       - { kind: timeout, fields: { backlog: sent } }
+  - scenarios: [all-ack-stall-time]
+    steps: [sends stall for haMaxTimeSlaveNotCatchup]
+    failure:
+      - { kind: timeout, fields: { backlog: sent } }
   - scenarios: [check-period, check-period-default]
     settings: {}
     steps: [two slaves that are paused one after the other leave the SyncStateSet]

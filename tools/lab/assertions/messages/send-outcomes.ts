@@ -9,6 +9,8 @@ import { describeKeys, describeSends } from '../../traffic/descriptions.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { syncRemovalRangeMs } from '../intervals.ts';
+import { observeBacklog } from '../roles/backlog-fields.ts';
+import { withObservedFields } from '../group/observed-fields.ts';
 import { syncStateSetNames } from '../roles/sync-state-set.ts';
 import { slowFlushMs } from '../../faults/internals.ts';
 import { tableCopyDeadline } from '../replication/replica-logs.ts';
@@ -128,13 +130,14 @@ export async function assertSendsStallAsConfigured(trial: Trial): Promise<void> 
   const [leastMs, mostMs] = syncRemovalRangeMs(trial);
   const first = () => sendAttemptsSince(trial, atMs).find(({ outcome }) => outcome === 'SEND_OK') ?? null;
   const deadlineMs = Math.max(1, atMs + mostMs - Date.now());
-  const seen = await until(
+  const acknowledged = until(
     'a send is acknowledged again',
     first,
     (row) => row !== null,
     { deadlineMs },
     lastSends(trial, atMs),
   );
+  const seen = await withObservedFields(acknowledged, () => observeBacklog(trial));
   const stallMs = seen!.answeredMs - atMs;
   const text = `no send was acknowledged for ${stallMs} ms after ${server.name} was paused or killed`;
   trial.observe('stall', stallMs, text);
