@@ -29,7 +29,7 @@ shows:
       - { kind: assertion }
     sometimes: true
   - scenarios: [truncate-overlapping-epochs, truncate-into-common-epoch, killed-before-queues-are-rewritten]
-    steps: [another replica becomes master]
+    steps: [another replica becomes master, that master comes back as master]
     log: 'Failed to start replicasManager, retry times:5, current state:REGISTER_TO_CONTROLLER_DONE'
     failure:
       - { kind: timeout }
