@@ -29,10 +29,16 @@ shows:
       - { kind: assertion }
     sometimes: true
   - scenarios: [truncate-overlapping-epochs, truncate-into-common-epoch, killed-before-queues-are-rewritten]
-    steps: [another replica becomes master, that master comes back as master]
-    log: 'Failed to start replicasManager, retry times:5, current state:REGISTER_TO_CONTROLLER_DONE'
+    steps: [another replica becomes master]
+    log: &refused 'Failed to start replicasManager, retry times:5, current state:REGISTER_TO_CONTROLLER_DONE'
     failure:
       - { kind: timeout }
+    sometimes: true
+  - scenarios: [truncate-into-common-epoch]
+    steps: [that master comes back as master]
+    log: *refused
+    failure:
+      - { kind: timeout, id: [listed-as-master] }
     sometimes: true
   # The broker became master while it was still waiting to repeat its request.
   - scenarios: [unclean-election-after-events]
