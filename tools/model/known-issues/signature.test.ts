@@ -79,7 +79,7 @@ test('a wait is recognized by its id and fields, and does not explain an earlier
   assert.deepEqual(issuesFor(new ConditionFailure('the group is online: not within 1 s')), []);
 });
 
-test('only a message that lacks its keys is credited as a partial write', async () => {
+test('only a non-batch message that lacks its keys is credited as a partial write', async () => {
   const count = async (violations: readonly Violation[]) => issuesFor(await thrownBy(() => violate(violations))).length;
   const invented = (key: string) => count(checkNoUnsentMessages([], [{ key }]));
   assert.deepEqual(await Promise.all(['', 'null with body x', 'stranger-1'].map(invented)), [1, 1, 0]);
@@ -87,5 +87,5 @@ test('only a message that lacks its keys is credited as a partial write', async 
     count(checkContentsKept([{ key: 'a', kind }], [{ key: 'a', altered: 'changed', lacksKeys }]));
   assert.equal(await altered(true), 1);
   assert.equal(await altered(), 0);
-  assert.equal(await altered(true, 'batch'), 1);
+  assert.equal(await altered(true, 'batch'), 0);
 });

@@ -82,13 +82,3 @@ test('each alteration is reported once with its message count, and only for mess
   const batch = sent.map(({ key }) => ({ key, kind: 'batch' as const }));
   assert.match(checkContentsKept(batch, rows)[0]!.text, /^2 batched messages arrived without their tags: /);
 });
-
-test('one batched message without its keys may have been cut by a crash, but two have another cause', () => {
-  const idOf = (...names: string[]) =>
-    checkContentsKept(
-      names.map((key) => ({ key, kind: 'batch' })),
-      names.map((key) => ({ key, altered: 'without their keys', lacksKeys: true })),
-    )[0]!.id;
-  assert.equal(idOf('a'), 'keys-missing');
-  assert.equal(idOf('a', 'b'), undefined);
-});

@@ -145,9 +145,7 @@ export function checkContentsKept(sends: readonly SendRow[], rows: readonly Serv
     .sort(([, a], [, b]) => b.length - a.length)
     .flatMap(([how, group]) => {
       const { key, lacksKeys } = group[0]!;
-      // A crash cuts a single message, of any kind. Several of a special kind point to a defect in handling that kind.
-      const mayBeCut = texts.get(key) === 'messages' || group.length === 1;
-      const marks = lacksKeys && mayBeCut ? { id: 'keys-missing' } : {};
+      const marks = lacksKeys && texts.get(key) === 'messages' ? { id: 'keys-missing' } : {};
       return violationsFromRows('contents', group, how, marks);
     });
 }
