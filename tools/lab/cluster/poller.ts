@@ -11,6 +11,7 @@ import type { TopicRouteData } from '../../../reference-impl/remoting/commands/n
 import { starvationMonitor } from '../../base/waiting/starvation.ts';
 import { listingOf } from '../../model/cluster/groups.ts';
 import { clientOptionsForAccount } from '../access/account.ts';
+import { MasterClaims } from './master-claims.ts';
 import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { SharedRequest } from './shared-request.ts';
 import { readStoredLogEnd } from './stored-log-end.ts';
@@ -22,8 +23,6 @@ export type PollerOptions = Omit<BaseClientOptions, 'namesrvAddrs' | 'addressBoo
 const pollMs = 250;
 /** An upper bound on the time that a broker takes to switch roles. */
 const roleSwitchMs = 5_000;
-const isWithinRoleSwitch = (sinceMs: number): boolean =>
-  Date.now() - sinceMs < roleSwitchMs * starvationMonitor.stretch();
 /** The average rate at which the poller may read each broker's log files, so that a long log is read less often. */
 const logBytesPerMs = 8_000;
 
@@ -38,13 +37,7 @@ export class Poller implements AsyncDisposable {
   readonly #requests = new Map<string, SharedRequest<unknown>>();
   /** The last recorded event of each server and group, as JSON. */
   readonly #last = new Map<string, string>();
-  /** For each broker, its current process id, the master epoch in that process's first response, and when it last gave that. */
-  readonly #first = new Map<
-    string,
-    { readonly pid: number | null; readonly masterEpoch: number | null; untilMs: number }
-  >();
-  /** The last epoch that each broker reported as a slave, and when. */
-  readonly #lastSlaveEpochs = new Map<string, { readonly epoch: number | null; readonly untilMs: number }>();
+  readonly #claims = new MasterClaims(() => roleSwitchMs * starvationMonitor.stretch());
   /**
    * The name of the master that a controller recorded at each address, including addresses that a broker has since
    * left.
@@ -143,20 +136,11 @@ export class Poller implements AsyncDisposable {
     const askedMs = Date.now();
     const epochs = await this.#request(broker, 'epochs', () => this.operator.brokerEpoch(broker.address));
     this.#recordLogEnd(broker, epochs, askedMs);
-    const lastEpoch = epochs.epochList.at(-1)?.epoch ?? null;
-    const masterEpoch = epochs.brokerId === MASTER_ID ? lastEpoch : null;
-    if (masterEpoch === null) this.#lastSlaveEpochs.set(broker.name, { epoch: lastEpoch, untilMs: Date.now() });
+    const epoch = epochs.epochList.at(-1)?.epoch ?? 0;
+    const isMaster = epochs.brokerId === MASTER_ID;
     const pid = this.#observed.pidOf(broker);
-    if (this.#first.get(broker.name)?.pid !== pid) this.#first.set(broker.name, { pid, masterEpoch, untilMs: 0 });
-    const first = this.#first.get(broker.name)!;
-    if (masterEpoch === first.masterEpoch) first.untilMs = Date.now();
-    // Decide whether the broker really claims to be master. A broker that has just started reports the role from its
-    // configuration until the controllers assign one, and that does not count as a claim.
-    // If it resumes its epoch, it deletes that entry and writes it again, and shows the one before in between.
-    const isResuming = (masterEpoch ?? 0) < (first.masterEpoch ?? 0) && isWithinRoleSwitch(first.untilMs);
-    const isRealClaim = masterEpoch !== first.masterEpoch && !isResuming && !this.#hasJustChanged(broker, masterEpoch);
-    if (masterEpoch !== null && isRealClaim)
-      this.#record(broker, { kind: 'claim', broker: broker.name, group: broker.group!, masterEpoch });
+    if (this.#claims.isClaim({ broker: broker.name, pid, isMaster, epoch, atMs: Date.now() }))
+      this.#record(broker, { kind: 'claim', broker: broker.name, group: broker.group!, masterEpoch: epoch });
     return epochs;
   }
 
@@ -198,15 +182,6 @@ export class Poller implements AsyncDisposable {
     this.#nextReadMs.set(name, askedMs + (stored?.bytesRead ?? Infinity) / logBytesPerMs);
     if (stored !== null)
       timeline.noteLogEnd({ askedMs, broker: name, group: group!, endOffset: stored.endOffset, epochs: stored.epochs });
-  }
-
-  /**
-   * Whether the broker recently reported this same epoch as a slave. A promoted slave reports the master role just
-   * before its new epoch begins, so its last epoch is then still the old master's.
-   */
-  #hasJustChanged({ name }: ObservedServer, epoch: number | null): boolean {
-    const copied = this.#lastSlaveEpochs.get(name);
-    return copied !== undefined && copied.epoch === epoch && isWithinRoleSwitch(copied.untilMs);
   }
 
   /** Adds the event to the history if it differs from this server's previous one. */
