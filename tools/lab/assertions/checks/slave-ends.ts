@@ -35,9 +35,25 @@ export const slaveEnds = defineCheck({
     return await lastPoll(`slaves serve ${topic} as their master does`, look, behind, trial.deadlines.online);
   },
   violations: behind,
-  fields: (queues) => ({ lacks: queues.every(({ end }) => end === 0) ? 'whole queues' : 'last messages' }),
+  fields: (queues) => ({ lacks: whatIsLacking(queues) }),
 });
 
-function behind(queues: readonly { readonly end: number; readonly wanted: number }[]) {
-  return queues.filter(({ end, wanted }) => end < wanted);
+interface QueueEnd {
+  readonly slave: string;
+  readonly end: number;
+  readonly wanted: number;
+  /** Only in a violating row: how many queues with messages the slave has completely. */
+  readonly completeQueues?: number;
+}
+
+function behind(queues: readonly QueueEnd[]): QueueEnd[] {
+  const complete = queues.filter(({ end, wanted }) => wanted > 0 && end >= wanted);
+  return queues
+    .filter(({ end, wanted }) => end < wanted)
+    .map((queue) => ({ ...queue, completeQueues: complete.filter(({ slave }) => slave === queue.slave).length }));
+}
+
+function whatIsLacking(violating: readonly QueueEnd[]): string {
+  if (violating.some(({ end }) => end > 0)) return 'last messages';
+  return violating.some(({ completeQueues }) => completeQueues === 0) ? 'every queue' : 'whole queues';
 }

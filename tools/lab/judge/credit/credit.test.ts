@@ -21,15 +21,16 @@ test('a violation that an issue causes only beside another is not explained alon
   assert.equal(isExplained([{ check: 'filter' }]), false);
 });
 
-test('a replica that began at the last file is known to lack whole queues, but not the last messages of one', () => {
-  const isKnown = (end: number) => {
-    const violations = [
-      { check: 'slave-ends', fields: slaveEnds.fields!([{ slave: 'b', queueId: 2, end, wanted: 524 }]) },
-    ];
+test('a replica that began at the last file is known to lack whole queues, but not all, or the last messages of one', () => {
+  const isKnown = (...ends: number[]) => {
+    const rows = ends.map((end, queueId) => ({ slave: 'b', queueId, end, wanted: 524 }));
+    const violations = [{ check: 'slave-ends', fields: slaveEnds.fields!(slaveEnds.violations(rows) as typeof rows) }];
     const failed = [{ text: '', details: { kind: 'violation', message: '', violations } as const }];
     const broker = { name: 'b', settings: [{ enableControllerMode: true }], logs: () => [] };
     const scenario = { id: 'sync-from-last-file-after-events', failed };
     return attributeFailuresToIssues(scenario, knownIssues(), [broker])[0]?.isComplete === true;
   };
-  assert.deepEqual([0, 523].map(isKnown), [true, false]);
+  assert.equal(isKnown(0, 524), true);
+  assert.equal(isKnown(0, 0), false);
+  assert.equal(isKnown(523, 524), false);
 });
