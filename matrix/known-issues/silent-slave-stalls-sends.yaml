@@ -33,6 +33,11 @@ shows:
     steps: [the slave leaves the SyncStateSet]
     failure:
       - { kind: timeout, fields: { backlog: sent } }
+  - scenarios: [slave-pause-limit/300]
+    settings: {}
+    steps: [the slave left the SyncStateSet]
+    failure:
+      - { kind: timeout, fields: { backlog: sent } }
   - scenarios: [all-ack-stall-time]
     steps: [sends stall for haMaxTimeSlaveNotCatchup]
     failure:

@@ -18,7 +18,8 @@ avoid:
   fromSource: true
 cause: >-
   The timer keeps its entry for a truncated message. When the entry is due, another message is at that offset, and converting it throws a
-  NumberFormatException. The timer logs "Unknown error", and retries that entry without end.
+  NumberFormatException. The timer logs "Unknown error", and retries that entry without end. Unacknowledged POP messages are
+  then not redelivered either.
 upstream: 10668
 analysis:
   history:
@@ -36,6 +37,13 @@ shows:
       acknowledged: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: '$' }
     failure:
       - { kind: violation, check: [timer-delivered] }
+  # The redelivery of POP messages waits for the timer, and its ckDelay grows.
+  - scenarios: [pending-after-truncation]
+    sometimes: true
+    logs: ['Unknown error\s+java\.lang\.NumberFormatException', 'revive finish,old offset is (\d+), new offset is \1, ckDelay=[3-9]\d']
+    loses: { key: '.*SwitchlabPop-\d+' }
+    failure:
+      - { kind: violation, check: [pop-delivered] }
   - in: search
     failure: [{ check: [timer-delivered, pop-delivered], id: [stalled] }]
     logs: ['The log is truncated[^]*TimerDequeuePutMessageService - Unknown error']

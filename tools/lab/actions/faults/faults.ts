@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ControllerRecordCheck } from '../../assertions/controllers/controller-record.ts';
 import { awaitTopicOnReplicas } from '../../assertions/replication/replica-logs.ts';
+import { BacklogDuringPause } from '../../assertions/roles/backlog-fields.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { type FaultName, faults } from '../../faults/faults.ts';
 import { ScenarioError } from '../../../base/errors.ts';
@@ -71,8 +72,8 @@ export async function injectFaultFor(
 ): Promise<void> {
   const servers = await injectFaultIntoAll(trial, words, fault);
   // This sleep is the fault's duration, not a wait for its effect.
-  await delay(durationMs);
-  await trial.cluster.mendTogether(servers);
+  const mended = delay(durationMs).then(() => trial.cluster.mendTogether(servers));
+  await Promise.all([mended, fault === 'paused' && trial.with(BacklogDuringPause).observe(durationMs)]);
 }
 
 export function isAlive({ cluster }: Trial, { name }: PlannedServer): boolean {

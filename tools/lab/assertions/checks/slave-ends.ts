@@ -48,9 +48,11 @@ interface QueueEnd {
 
 function behind(queues: readonly QueueEnd[]): QueueEnd[] {
   const complete = queues.filter(({ end, wanted }) => wanted > 0 && end >= wanted);
-  return queues
-    .filter(({ end, wanted }) => end < wanted)
-    .map((queue) => ({ ...queue, completeQueues: complete.filter(({ slave }) => slave === queue.slave).length }));
+  const withCompleteQueues = (queue: QueueEnd): QueueEnd => ({
+    ...queue,
+    completeQueues: complete.filter(({ slave }) => slave === queue.slave).length,
+  });
+  return queues.filter(({ end, wanted }) => end < wanted).map(withCompleteQueues);
 }
 
 function whatIsLacking(violating: readonly QueueEnd[]): string {

@@ -9,7 +9,7 @@ import { ControllerRecordCheck } from '../controllers/controller-record.ts';
 import { syncRemovalRangeMs, scanIntervalMs, deadDetectionRangeMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
 import { lackingFields, withObservedFields } from '../group/observed-fields.ts';
-import { observeBacklog } from './backlog-fields.ts';
+import { BacklogDuringPause, observeBacklog } from './backlog-fields.ts';
 
 type Servers = readonly PlannedServer[];
 
@@ -116,10 +116,9 @@ export async function assertStayOutsideSet(trial: Trial, servers: Servers): Prom
  */
 export async function assertLeftSetMeanwhile(trial: Trial, servers: Servers): Promise<void> {
   const earlierRecord = trial.with(ControllerRecordCheck).before;
-  await new TrialCondition(trial, 'SyncStateSet changed', [], { earlierRecord }).until(
-    'the SyncStateSet changes',
-    trial.within('switch'),
-  );
+  const hasChanged = new TrialCondition(trial, 'SyncStateSet changed', [], { earlierRecord });
+  const changed = hasChanged.until('the SyncStateSet changes', trial.within('switch'));
+  await withObservedFields(changed, async () => trial.with(BacklogDuringPause).fields);
   const sets = trial.cluster.observer.history.flatMap((event) =>
     event.kind === 'record' && event.group === trial.group && event.syncStateSetEpoch > earlierRecord.syncStateSetEpoch
       ? [event.inSync]
