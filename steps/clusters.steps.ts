@@ -5,9 +5,7 @@ import {
   makeControllerLeader,
   type MixedClusterImplementation,
 } from '../tools/lab/actions/mixed-cluster.ts';
-import { createTopicOnSlaves } from '../tools/lab/actions/operator.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
-import { assertOnlySlavesConnected } from '../tools/lab/assertions/replication/connections.ts';
 import { assertOneControllerGroup } from '../tools/lab/assertions/controllers/controllers.ts';
 import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
 import { isSettingTrue, type Settings } from '../tools/base/input/settings-file.ts';
@@ -16,7 +14,7 @@ import { roleFromProcessName } from '../tools/lab/settings/overridden-settings.t
 import { controllerModeOnly, prerequisites, type StepTraits } from '../tools/lab/settings/step-traits.ts';
 import { leadingController, resolveServers, serverPhraseForName } from '../tools/lab/trial/who.ts';
 import { allowedAnywhere, beforeCluster } from './support/after.ts';
-import { startGroup } from './support/groups.ts';
+import { startGroup, startWithConnectedSlaves } from './support/groups.ts';
 import type { SettingParameter } from './support/params.ts';
 import { arrangeOrCheckStep } from './support/state.ts';
 import { declares, requireWordAmong, traits } from './support/traits.ts';
@@ -152,10 +150,7 @@ Given(
   })),
   async function (this: SwitchlabWorld, brokerRole: string, release: string) {
     this.configOf = { ...this.configOf, 'broker-a-0': { brokerRole } };
-    await startGroup(this, fixedRoles(release));
-    if (release === 'old') return;
-    await createTopicOnSlaves(this.trial);
-    await assertOnlySlavesConnected(this.trial);
+    await (release === 'old' ? startGroup : startWithConnectedSlaves)(this, fixedRoles(release));
   },
 );
 
@@ -169,9 +164,7 @@ Given(
   })),
   async function (this: SwitchlabWorld, brokerRole: string) {
     this.setOf('broker-a-0', { brokerRole });
-    await startGroup(this, withTwoSlaves);
-    await createTopicOnSlaves(this.trial);
-    await assertOnlySlavesConnected(this.trial);
+    await startWithConnectedSlaves(this, withTwoSlaves);
   },
 );
 

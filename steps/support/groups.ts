@@ -1,3 +1,5 @@
+import { createTopicOnSlaves } from '../../tools/lab/actions/operator.ts';
+import { assertOnlySlavesConnected } from '../../tools/lab/assertions/replication/connections.ts';
 import { awaitGroupOnline, awaitTraffic } from '../../tools/lab/assertions/roles/group.ts';
 import type { Topology } from '../../tools/lab/settings/topology.ts';
 import { explainTooFewRunning, explainTakenDown } from '../../tools/lab/trial/taken-down.ts';
@@ -54,4 +56,18 @@ export async function startGroup(
   await world.startTrial(parts);
   await awaitGroupOnline(world.trial);
   if (traffic) await awaitTraffic(world.trial);
+}
+
+/**
+ * Starts a group with fixed roles, and then its traffic. A slave is listed before it connects to its master, which
+ * rightly refuses sends until then if it needs that slave.
+ */
+export async function startWithConnectedSlaves(
+  world: SwitchlabWorld,
+  parts: readonly string[] | Topology,
+): Promise<void> {
+  await startGroup(world, parts, false);
+  await assertOnlySlavesConnected(world.trial);
+  await awaitTraffic(world.trial);
+  await createTopicOnSlaves(world.trial);
 }
