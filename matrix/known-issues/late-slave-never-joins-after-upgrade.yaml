@@ -32,6 +32,13 @@ shows:
       - { kind: timeout }
       - { kind: assertion }
     sometimes: true
+  # The rollback waits for the slave too.
+  - scenarios: [rollback-of-plan/master-slave-master-first]
+    steps: [the plan is rolled back]
+    log: *outside
+    failure:
+      - { kind: timeout, id: [upgraded-in-sync-state-set] }
+    sometimes: true
   - scenarios: [upgrade-master-first]
     steps: [the upgraded slaves join the SyncStateSet]
     log: *outside
