@@ -16,14 +16,17 @@ function claimsAmong(...reports: string[]) {
   });
 }
 
-test('a promoted slave claims its own epoch at once, and not the copied ones that it shows before', () => {
-  const claims = claimsAmong('slave 3 at 0', 'master 3 at 250', 'master 2 at 500', 'master 4 at 750');
+test('a promoted slave claims its own epoch at once, and not the copied one that it shows before', () => {
+  const claims = claimsAmong('slave 3 at 0', 'master 3 at 250', 'master 4 at 750');
   assert.deepEqual(claims, ['master 4 at 750']);
 });
 
 test('a promoted slave that begins no larger epoch claims an old one once the role switch is over', () => {
   assert.deepEqual(claimsAmong('slave 3 at 0', 'master 3 at 4999', 'master 3 at 5000'), ['master 3 at 5000']);
-  assert.deepEqual(claimsAmong('slave 3 at 0', 'master 2 at 4999', 'master 2 at 5000'), ['master 2 at 5000']);
+});
+
+test('a promoted slave that shows a lower epoch than it copied claims that at once', () => {
+  assert.deepEqual(claimsAmong('slave 3 at 0', 'master 2 at 250'), ['master 2 at 250']);
 });
 
 test('the role of the configuration is no claim, however long the controllers assign none', () => {

@@ -12,8 +12,8 @@ export interface RoleReport {
  * Tells which reports of the master role are a broker's claim to an epoch.
  *
  * A broker inherits epochs: from its master as a slave, and from its store at a start, when it reports the role of its
- * configuration until the controllers assign one. It then reports the master role before it writes its own epoch, and
- * may first truncate the last inherited one. So it claims none of them during a role switch.
+ * configuration until the controllers assign one. It then reports the master role before it writes its own epoch, so
+ * the inherited one is no claim during a role switch.
  */
 export class MasterClaims {
   /** Each broker's last report of an inherited epoch. */
@@ -33,7 +33,10 @@ export class MasterClaims {
       return false;
     }
     const isSwitching = report.atMs - inherited.atMs < this.#roleSwitchMs();
-    return report.epoch > (isSwitching ? inherited.epoch : 0);
+    // A restarted master that resumes its epoch writes that entry again, and shows the one before in between.
+    const isRewriting = inherited.isMaster && report.epoch < inherited.epoch;
+    const isExcused = isSwitching && (report.epoch === inherited.epoch || isRewriting);
+    return report.epoch > 0 && !isExcused;
   }
 }
 
