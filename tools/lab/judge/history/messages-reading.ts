@@ -173,10 +173,13 @@ export function arrivalEvidence(sends: readonly SendRow[], stored: MessagesReadi
   return messagesReading({ sends: rows }, { stored }, ['unlisted-sends']);
 }
 
-/** Like `arrivalEvidence`, for the keys in whole commit logs. These keep the half message of a rolled-back transaction. */
+/**
+ * Like `arrivalEvidence`, for the keys in whole commit logs. These keep the half message of a rolled-back transaction,
+ * and do not show whether a POP consumer has processed a message.
+ */
 export function commitLogEvidence(sends: readonly SendRow[], keys: Iterable<string>) {
-  return arrivalEvidence(
-    sends.filter((send) => !isRolledBack(send)),
-    keyRows(keys),
-  );
+  const logged = sends
+    .filter((send) => !isRolledBack(send))
+    .map((send): SendRow => (send.kind === 'pop' ? { ...send, kind: 'ordinary' } : send));
+  return arrivalEvidence(logged, keyRows(keys));
 }
