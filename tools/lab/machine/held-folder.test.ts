@@ -47,6 +47,7 @@ const unmarked: Record<string, Files> = {
     'junit.xml': '<testsuites>\n  <testsuite name="conformance reference"',
     'toxiproxy.log': 'x',
     'scenarios/table-7-x/broker-a-0.conf.bak': 'x',
+    'scenarios/table-7-x/switchlab_broker-a_0.properties': 'x',
     'scenarios/table-7-x/broker-a-0.log': 'x',
     'scenarios/table-7-x/again/broker-a-0-logs/rocketmqlogs/store.log': 'x',
   },

@@ -32,8 +32,12 @@ const fixedNames = anyOf(
   /(?:violation-\d+|replay-\w+)\/(?:story\.txt|schedule\.json|scenario\.feature|attempts\.jsonl|timeline\.ndjson|history\.ndjson\.gz|clients\.log|[a-z-]+-\d\.(?:conf|log))/,
 );
 
+/** A 5.1.0 broker saves changed settings beside its configuration file, under its cluster, group and id. */
+const savedSettings = /[^/]+_[^/]+_\d+\.properties(?:\.bak)?/;
+
 /** Files that are named after servers, hosts and scenarios. */
 const variableNames = anyOf(
+  savedSettings,
   /[^/]+\.(?:conf|log)/,
   /(?:scenarios|hosts|new-conf|new-controllers|site-\d+|[^/]+-logs)\/.+/,
 );
@@ -41,6 +45,7 @@ const variableNames = anyOf(
 /** The subset of `variableNames` that is accepted by name alone when the marker lists no files. */
 const typicalNames = anyOf(
   /scenarios\/.+\.(?:conf|log|json|jsonl|ndjson|ndjson\.gz)/,
+  new RegExp(`scenarios/.+/${savedSettings.source}`),
   /scenarios\/.+\/(?:hosts|logback\.xml|mqadmin-[^/]+\.txt|(?:stock-client|mqadmin|[^/]+-logs)\/.+)/,
   /new-conf\/.+\.(?:conf|properties|ya?ml|json)/,
   /new-controllers\/[^/]+\/(?:controller\.conf|docker-compose\.yml|controller\.yaml)/,
