@@ -32,7 +32,7 @@ shows:
       - { kind: timeout }
       - { kind: assertion }
     sometimes: true
-  # The rollback waits for the slave too.
+  # The step that rolls a plan back also reports the plan's failure.
   - scenarios: [rollback-of-plan/master-slave-master-first]
     steps: [the plan is rolled back]
     log: *outside

@@ -224,8 +224,10 @@ export class PlanSteps implements AsyncDisposable {
     return this.#checked?.sends === this.load.attempts.length;
   }
 
+  /** Rolls the plan back. Throws if a step had failed, because the rollback then began before the intended state. */
   async rollBack(): Promise<void> {
     await this.runner.rollBack();
+    this.assertNoStepFailed();
   }
 
   /**
