@@ -48,6 +48,7 @@ const unmarked: Record<string, Files> = {
     'toxiproxy.log': 'x',
     'scenarios/table-7-x/broker-a-0.conf.bak': 'x',
     'scenarios/table-7-x/switchlab_broker-a_0.properties': 'x',
+    'scenarios/table-7-x/proxy/.rocketmq_offsets/client/group/offsets.json.bak': 'x',
     'scenarios/table-7-x/broker-a-0.log': 'x',
     'scenarios/table-7-x/again/broker-a-0-logs/rocketmqlogs/store.log': 'x',
   },

@@ -46,7 +46,7 @@ const variableNames = anyOf(
 const typicalNames = anyOf(
   /scenarios\/.+\.(?:conf|log|json|jsonl|ndjson|ndjson\.gz)/,
   new RegExp(`scenarios/.+/${savedSettings.source}`),
-  /scenarios\/.+\/(?:hosts|logback\.xml|mqadmin-[^/]+\.txt|(?:stock-client|mqadmin|[^/]+-logs)\/.+)/,
+  /scenarios\/.+\/(?:hosts|logback\.xml|mqadmin-[^/]+\.txt|(?:stock-client|mqadmin|proxy|[^/]+-logs)\/.+)/,
   /new-conf\/.+\.(?:conf|properties|ya?ml|json)/,
   /new-controllers\/[^/]+\/(?:controller\.conf|docker-compose\.yml|controller\.yaml)/,
   /(?:site-\d+|[^/]+-logs)\/.+/,
