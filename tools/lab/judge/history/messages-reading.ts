@@ -154,8 +154,10 @@ export function isAnomalyTolerated(messages: Pick<MessageRows, 'tolerates'>, wha
 /** What a traffic's clients have recorded. Each traffic supplies all of its rows, so that no check can omit any. */
 export type ClientRows = Pick<MessagesReading, 'sends' | 'deliveries' | 'followUps' | 'failed'>;
 
-/** Builds a reading of messages. The types require the parts without which a check would silently find nothing. */
-export function messagesReading<Clients extends ClientRows, Read extends Pick<MessagesReading, 'stored'>>(
+/** The parts of a read without which a check would silently find nothing, or could not trace a loss to its broker. */
+type RequiredRead = Pick<MessagesReading, 'stored'> & { readonly group: GroupEvidence | undefined };
+
+export function messagesReading<Clients extends ClientRows, Read extends RequiredRead>(
   clients: Clients,
   read: Read & Partial<Omit<MessagesReading, keyof ClientRows | 'type' | 'atMs' | 'wait' | 'tolerates'>>,
   tolerates: readonly ToleratedAnomaly[],
@@ -170,7 +172,7 @@ export function messagesReading<Clients extends ClientRows, Read extends Pick<Me
  */
 export function arrivalEvidence(sends: readonly SendRow[], stored: MessagesReading['stored'], kind?: SendKind) {
   const rows = kind === undefined ? sends : sends.map((send): SendRow => ({ ...send, kind }));
-  return messagesReading({ sends: rows }, { stored }, ['unlisted-sends']);
+  return messagesReading({ sends: rows }, { stored, group: undefined }, ['unlisted-sends']);
 }
 
 /**

@@ -11,6 +11,7 @@ import type { UpgradePlan } from '../plan.ts';
 import type { Site } from '../site.ts';
 import type { LoadConsumer } from './load.ts';
 import { isLoss } from '../../judge/checks.ts';
+import type { GroupEvidence } from '../../judge/history/reading.ts';
 import type { HistoryRecorder } from '../../run/history-recorder.ts';
 import { type MessagesReading, messagesReading } from '../../judge/history/messages-reading.ts';
 
@@ -107,12 +108,12 @@ export class ProductionLoad implements AsyncDisposable {
   }
 
   /** Waits until the masters of these groups serve every acknowledged message. Call it while the senders are paused. */
-  async check(groups: readonly string[], history: HistoryRecorder): Promise<ProductionLoadCheck> {
+  async check(groups: readonly string[], history: HistoryRecorder, group: GroupEvidence): Promise<ProductionLoadCheck> {
     const { deadline } = this.#options;
     const limit = { deadlineMs: deadline.deadlineMs + transactionCheckMs, pollMs: 500 };
     const violations = await history.awaitMessages(
       'the messages of the workload have arrived',
-      () => this.#read(groups),
+      () => this.#read(groups, group),
       limit,
     );
     return {
@@ -127,7 +128,7 @@ export class ProductionLoad implements AsyncDisposable {
     await this.workload[Symbol.asyncDispose]();
   }
 
-  async #read(groups: readonly string[]): Promise<Omit<MessagesReading, 'atMs' | 'wait'>> {
+  async #read(groups: readonly string[], group: GroupEvidence): Promise<Omit<MessagesReading, 'atMs' | 'wait'>> {
     const { site, plan } = this.#options;
     const { rows, topics } = this.workload;
     const readMs = Date.now();
@@ -141,6 +142,6 @@ export class ProductionLoad implements AsyncDisposable {
     const read = { stored, standing: 'confirmed', readMs, untilMs: Infinity, deliveredUntilMs: Infinity } as const;
     const drained = drainsStores(plan) ? (['drained-stores'] as const) : [];
     // Every plan restarts the brokers, which revokes and repeats deliveries.
-    return messagesReading(rows, read, ['revoked-deliveries', 'repeats', ...drained]);
+    return messagesReading(rows, { ...read, group }, ['revoked-deliveries', 'repeats', ...drained]);
   }
 }

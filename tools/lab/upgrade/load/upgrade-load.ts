@@ -223,7 +223,7 @@ export class UpgradeLoad implements Load, SharedClients, AsyncDisposable {
     const inSync = { confirmed: acknowledgedAmongReadable(this.#ledger.attempts, log), owed, replicas };
     const early = await this.#findPrematureDeliveries(deliveries, whole, keysOf(unserved));
     const { overdue, ...delayed } = await this.#checkDelayed();
-    const production = await this.#options.production?.check(this.#runningGroups, this.history);
+    const production = await this.#options.production?.check(this.#runningGroups, this.history, this.#group);
     return {
       lost,
       losses: losses.filter(({ dependsOnTiming }) => !dependsOnTiming),
