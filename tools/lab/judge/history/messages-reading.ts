@@ -180,8 +180,7 @@ export function arrivalEvidence(sends: readonly SendRow[], stored: MessagesReadi
  * and do not show whether a POP consumer has processed a message.
  */
 export function commitLogEvidence(sends: readonly SendRow[], keys: Iterable<string>) {
-  const logged = sends
-    .filter((send) => !isRolledBack(send))
-    .map((send): SendRow => (send.kind === 'pop' ? { ...send, kind: 'ordinary' } : send));
+  const withoutPop = (send: SendRow): SendRow => (send.kind === 'pop' ? { ...send, kind: 'ordinary' } : send);
+  const logged = sends.filter((send) => !isRolledBack(send)).map(withoutPop);
   return arrivalEvidence(logged, keyRows(keys));
 }
