@@ -98,7 +98,10 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
       });
     await using build = await runnerOf('5.5.1');
     await using other = await runnerOf('5.3.3');
-    const known = await build.run({ ...loneMaster, actions: loneMaster.actions.slice(-2) });
+    const runWith = (seed: number) => build.run({ ...loneMaster, seed, actions: loneMaster.actions.slice(-2) });
+    // One disconnection loses messages with most seeds, and any change of the traffic changes which.
+    let known = await runWith(1);
+    for (let seed = 2; seed <= 5 && known.verdict === 'pass'; seed++) known = await runWith(seed);
     const worseThan = async (baseline: SimulationRunner) =>
       (
         await compareSchedule(

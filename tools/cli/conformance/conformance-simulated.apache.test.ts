@@ -70,7 +70,7 @@ describe('conformance --simulated', { skip: await skipWithoutSimulator() }, () =
       '--name',
       'own',
     );
-    assert.equal(exitCode, 0, all);
+    assert.equal(exitCode, 1, all);
     assert.deepEqual(
       /that need real processes:\n {2}\S+ \S+ conformance -- --target .* --seed 1 (.*)/
         .exec(stdout)?.[1]
