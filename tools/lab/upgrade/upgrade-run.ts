@@ -98,7 +98,7 @@ export class UpgradeRun implements AsyncDisposable {
     await Promise.all(run.#running.map(({ audit }) => audit.begin()));
     await run.awaitCopiedChanges();
     // The lab's topics are seconds old, unlike a real cluster's, and DLedger followers copy topics only every 10 s.
-    const ofDledger = groups.filter((group) => site.cluster.replicas(group).every(({ mode }) => mode === 'dledger'));
+    const ofDledger = groups.filter((group) => run.trialOf(group).mode === 'dledger');
     await awaitCondition('topics known', site, ofDledger, profile).catch(ignoreUnlessLabBug);
     // A DLedger group on a busy machine may be electing a leader, and the plan's steps are chosen by their roles.
     await awaitCondition('online', site, groups, profile);

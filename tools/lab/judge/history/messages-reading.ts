@@ -180,7 +180,7 @@ export function arrivalEvidence(sends: readonly SendRow[], stored: MessagesReadi
  * and do not show whether a POP consumer has processed a message.
  */
 export function commitLogEvidence(sends: readonly SendRow[], keys: Iterable<string>) {
-  const withoutPop = (send: SendRow): SendRow => (send.kind === 'pop' ? { ...send, kind: 'ordinary' } : send);
-  const logged = sends.filter((send) => !isRolledBack(send)).map(withoutPop);
+  const popAsOrdinary = (send: SendRow): SendRow => (send.kind === 'pop' ? { ...send, kind: 'ordinary' } : send);
+  const logged = sends.filter((send) => !isRolledBack(send)).map(popAsOrdinary);
   return arrivalEvidence(logged, keyRows(keys));
 }
