@@ -16,9 +16,7 @@ test('a replica of Apache RocketMQ joins an upgraded group that has deleted old 
 test('on 5.5.1 the replica joins too, and the rehearsal finds that a disconnected master loses messages', {
   skip,
 }, async (t) => {
-  const { failover } = await rehearseThirdReplica(t, ['--from', '5.5.1', '--to', '5.5.1', '--no-way-back'], true, {
-    expectedExitCode: 1,
-  });
+  const { failover } = await rehearseThirdReplica(t, ['--from', '5.5.1', '--to', '5.5.1', '--no-way-back'], true);
   t.diagnostic(JSON.stringify(failover));
   assert.ok(failover!.disconnected[0]!.lost > 0);
 });

@@ -16,7 +16,7 @@ export async function rehearseThirdReplica(
   t: TestContext,
   more: readonly string[],
   wayBack: boolean,
-  { expectedExitCode = 2, settings = {} }: { expectedExitCode?: number; settings?: Settings } = {},
+  { settings = {} }: { settings?: Settings } = {},
 ) {
   await using folder = await temporaryFolder();
   const stores = { 'broker-0.conf': 'old-4.9.7', 'broker-1.conf': 'old-4.9.7' };
@@ -42,6 +42,7 @@ export async function rehearseThirdReplica(
   });
   const { run } = rehearse(t, folder.path, cluster, { more: [...more, '--json'], wayBack });
   const { exitCode, all, stdout } = await run;
-  assert.equal(exitCode, expectedExitCode, all);
+  // Decisions are open, and a loss that the group has before the change is no reason to refuse it.
+  assert.equal(exitCode, 2, all);
   return JSON.parse(stdout) as RehearsalJson;
 }

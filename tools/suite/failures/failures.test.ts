@@ -71,6 +71,10 @@ test('only a disconnected master gets a client with an old route', () => {
   assert.deepEqual(kept, [caseOf('master disconnected')]);
 });
 
+test('the client with an old route stops before the measurement, whose length must not add to its loss', () => {
+  assert.match(failureCasesFeature([caseOf('master disconnected')]), /that producer stops[^]*the outage is measured/);
+});
+
 test('a cell that was not measured is unknown', () => {
   const failure = caseOf('master killed');
   const cells = (...given: [Parameters<typeof buildFailureRow>[1], Outage | null]) => {

@@ -34,8 +34,9 @@ export function failureCasesFeature(
       ...withOldRoute('And a producer that knows only the master'),
       ...repeated.map((step) => `And ${step}`),
       `When ${when}`,
+      // The producer stops first, because it would lose messages for as long as the measurement takes.
+      ...withOldRoute('Then that producer stops when a stock client must have found the new master'),
       'Then the outage is measured',
-      ...withOldRoute('And that producer stops when a stock client must have found the new master'),
       ...withClients('And the outage of each stock client is measured'),
       'And the cluster recovers once all faults are cleared',
       ...withClients('And the messages of each stock client are counted'),

@@ -1,7 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { createAddressBook } from '../../../../reference-impl/base/address.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
-import { masterTerms } from '../../judge/history/master-terms.ts';
+import { recoveryTimeLimitMs } from '../../assertions/messages/outage-times.ts';
+import { lastFaultMs } from '../../assertions/messages/site-writes.ts';
 import type { SendAttempt } from '../../judge/history/ledger.ts';
 import { isOutcomeStreak, conclusiveStreak, sentAfterFault } from '../../judge/invariants/sends.ts';
 import { labClientOptions } from '../../cluster/client-options.ts';
@@ -15,6 +16,7 @@ import { until } from '../../../base/waiting/until.ts';
 
 /** The default of `pollNameServerInterval` in Apache's clients. */
 const stockRoutePollMs = 30_000;
+const pollMs = 500;
 
 /**
  * A producer that sends to one replica regardless of the routes, like one that has missed a failover. Its sends go into
@@ -107,11 +109,22 @@ export class PinnedProducer implements AsyncDisposable {
       });
   }
 
-  /** Keeps sending until a stock client would have refreshed its route after the latest election, and then stops. */
+  /**
+   * Keeps sending until a stock client would have fetched the route of the next master, and then stops. If the latest
+   * fault brings no other master, it stops when the group should have recovered.
+   */
   async stopAfterRouteRefresh(): Promise<void> {
     const { cluster, group } = this.#trial;
-    const electedMs = masterTerms(cluster.observer.history, group).at(-1)?.seenMs ?? Date.now();
-    await delay(Math.max(0, electedMs + stockRoutePollMs - Date.now()));
+    const faultMs = lastFaultMs(this.#trial);
+    const limitMs = faultMs + recoveryTimeLimitMs(this.#trial);
+    const stopMs = () => {
+      const newRoute = cluster.observer.history
+        .filter((event) => event.kind === 'route')
+        .filter((route) => route.group === group && route.atMs > faultMs)
+        .find(({ master }) => master !== null && master !== this.#server!.name);
+      return newRoute === undefined ? limitMs : newRoute.atMs + stockRoutePollMs;
+    };
+    while (Date.now() < stopMs()) await delay(pollMs);
     await this.stop();
   }
 

@@ -33,8 +33,8 @@ const actions: Readonly<Record<FailoverEventName, readonly string[]>> = {
   'master disconnected': [
     'Given a producer that knows only the master',
     'When the master is disconnected',
-    measure,
     'Then that producer stops when a stock client must have found the new master',
+    measure,
   ],
   [siteEvent]: ['When site "east" is disconnected', measure],
   'planned switch': ['When an operator elects an electable slave', measure],
