@@ -29,6 +29,8 @@ public class LoneMaster {
   static final String NAMESRV = "127.0.0.1:9876", CONTROLLER = "127.0.0.1:9878";
   static final String MASTER = "127.0.0.1:10911", SLAVE = "127.0.0.1:11911";
   static final MessageQueue QUEUE = new MessageQueue("Orders", "broker-a", 0);
+  // No setting keeps a broker's replication port on loopback, so an agent does.
+  static final Path LISTEN_AGENT = Path.of("../../tools/lab/targets/listen-agent/listen-agent.jar");
   static final Map<String, Process> servers = new ConcurrentHashMap<>();
   static final Set<String> acknowledged = new HashSet<>();
   static DefaultMQAdminExt admin;
@@ -37,6 +39,10 @@ public class LoneMaster {
   static int sent;
 
   public static void main(String[] args) throws Exception {
+    if (!Files.exists(LISTEN_AGENT)) {
+      System.err.println(LISTEN_AGENT + " is missing. Run this program in the folder examples/lone-master of Switchlab.");
+      System.exit(2);
+    }
     patchedClasses = args.length == 0 ? "" : args[0] + File.pathSeparator;
     folder = Files.createTempDirectory(Path.of("").toAbsolutePath(), "run-");
     System.setProperty("user.home", folder.toString());
@@ -139,8 +145,7 @@ public class LoneMaster {
     List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java"), "-Xmx512m"));
     for (String part : List.of("java.nio", "sun.nio.ch", "java.lang", "jdk.internal.ref"))
       command.add("--add-opens=java.base/" + part + "=ALL-UNNAMED");
-    // No setting keeps a broker's replication port on loopback.
-    command.add("-javaagent:../../tools/lab/targets/listen-agent/listen-agent.jar=127.0.0.1");
+    command.add("-javaagent:" + LISTEN_AGENT + "=127.0.0.1");
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Duser.home=" + home, "-Drocketmq.home.dir=" + home, "-cp",
         classes + System.getProperty("java.class.path"), "org.apache.rocketmq." + main, "-c", conf.toString()));
     var log = ProcessBuilder.Redirect.appendTo(home.resolve("out.log").toFile());

@@ -33,7 +33,7 @@ analysis:
     - The controllers never got the request. They still have {A, B}, and elect B.
     - A returns as a slave, and truncates everything that it acknowledged in step 3.
   reproduction: |-
-    `examples/lone-master` needs only Java 17, Maven and `unzip`, and takes about a minute per run. It starts Apache's servers with default
+    `examples/lone-master` needs only Java 25, Maven and `unzip`, and takes about a minute per run. It starts Apache's servers with default
     timeouts, and kills the controller and the slave. A partition has the same effect after 20 s (`haHousekeepingInterval`). It then kills
     the master, lets the slave take over, and counts the acknowledged messages that the new master lacks.
 

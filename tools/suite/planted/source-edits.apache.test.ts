@@ -121,10 +121,12 @@ test('the Java reproduction loses messages on 5.5.1, and none with the edit', {
   skip: skip || (await skipWithout('unshare', 'ip')),
 }, async () => {
   await using folder = await temporaryFolder();
-  cpSync(path.join(projectRoot, 'examples/lone-master'), folder.path, { recursive: true });
-  const options = { cwd: folder.path, reject: false, all: true } as const;
-  await execa('mvn', ['-B', '-q', 'dependency:copy-dependencies', '-DoutputDirectory=lib'], { cwd: folder.path });
-  await patch('lone-master-acknowledges', path.join(folder.path, 'lib'), path.join(folder.path, 'fixed'));
+  for (const part of ['examples/lone-master', 'tools/lab/targets/listen-agent'])
+    cpSync(path.join(projectRoot, part), path.join(folder.path, part), { recursive: true });
+  const cwd = path.join(folder.path, 'examples/lone-master');
+  const options = { cwd, reject: false, all: true } as const;
+  await execa('mvn', ['-B', '-q', 'dependency:copy-dependencies', '-DoutputDirectory=lib'], { cwd });
+  await patch('lone-master-acknowledges', path.join(cwd, 'lib'), path.join(cwd, 'fixed'));
   // The program uses RocketMQ's default ports, so it runs in its own network namespace.
   const run = (classes: string) =>
     execa('unshare', ['-rn', 'sh', '-c', `ip link set lo up && java -cp 'lib/*' LoneMaster.java ${classes}`], options);

@@ -14,7 +14,7 @@ test('the story, the lanes and the log of a simulated loss show the same truncat
   skip,
 }, async () => {
   await using folder = await temporaryFolder();
-  const scenario = ['disconnected-master-acknowledges-nothing', '--simulated', '--target', '5.5.1', '--no-endings'];
+  const scenario = ['disconnected-master-acknowledges-nothing', '--simulated', '--target', '5.5.1'];
   await startCommand(['tools/cli/switchlab.ts', 'conformance', ...scenario, '--output', folder.path, '--name', 'loss']);
   await using browser = await launchBrowser(executablePath!);
   await using opened = await openReport(browser, path.join(folder.path, 'loss'));
