@@ -173,13 +173,20 @@ const apacheTests: TestPart = {
   jobs: (files) => oneJobPerFile(files, { minutes: 30 }),
 };
 
-const onApache = (name: string, title: string, feature: string, ...options: readonly string[]) =>
+const onApache = (
+  name: string,
+  title: string,
+  feature: string,
+  options: readonly string[],
+  detects?: ReadonlyMap<string, string>,
+) =>
   scenarioPart({
     name,
     title,
     needs: java,
     items: [feature],
     options: [...options, '--parallel', '1'],
+    detects,
     weight: jobWeights.core,
     minutes: 30,
   });
@@ -209,16 +216,20 @@ export const testCommands = {
   ],
   'test:apache': [
     apacheTests,
-    onApache('mixed', 'groups mixed with Apache RocketMQ 5.3.3', 'features/mixed', '--guest', 'apache:5.3.3'),
-    onApache('mixed-old', 'groups mixed with Apache RocketMQ 4.9.7', 'features/mixed', '--guest', 'apache:4.9.7'),
     onApache(
-      'apache-only',
-      'one scenario on Apache RocketMQ 5.3.3 and 4.9.7',
-      'features/compatibility',
+      'mixed',
+      'groups mixed with Apache RocketMQ 5.3.3',
+      'features/mixed',
+      ['--guest', 'apache:5.3.3'],
+      // Here Apache's broker is elected after an empty epoch, and rejects its own epoch.
+      new Map([['mixed-idle-failover/target', 'idle-failover-mixes-epochs']]),
+    ),
+    onApache('mixed-old', 'groups mixed with Apache RocketMQ 4.9.7', 'features/mixed', ['--guest', 'apache:4.9.7']),
+    onApache('apache-only', 'one scenario on Apache RocketMQ 5.3.3 and 4.9.7', 'features/compatibility', [
       '--tags',
       '@CTL-CMP-07',
       '--target',
       'apache:5.3.3,apache:4.9.7',
-    ),
+    ]),
   ],
 } as const satisfies Record<string, readonly TestPart[]>;

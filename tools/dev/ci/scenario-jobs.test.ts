@@ -56,6 +56,28 @@ test('scenarios get another attempt only if this run was complete and none of th
   }
 });
 
+test('a scenario that must detect a known issue passes with exactly that issue, and excuses no other scenario', async () => {
+  const part = scenarioPart({
+    name: 'x',
+    title: 'x',
+    items: ['features'],
+    weight: 1,
+    detects: new Map([['a', 'bug']]),
+  });
+  const detected = { id: 'a', verdict: 'deviates', knownIssues: ['bug'] };
+  for (const [exitCode, scenarios, ...expected] of [
+    [1, [detected, { id: 'b', verdict: 'pass' }], 'passed', []],
+    [0, [{ id: 'a', verdict: 'pass' }], 'failed', ['a']],
+    [1, [{ ...detected, knownIssues: ['bug', 'other'] }], 'failed', ['a']],
+    [1, [{ ...detected, verdict: 'fail' }], 'failed', ['a']],
+    [1, [detected, { ...detected, id: 'b' }], 'failed', ['b']],
+    [1, [detected, { id: 'b', verdict: 'inconclusive' }], 'inconclusive', ['b']],
+  ] as const) {
+    const { verdict, unpassed } = await evaluate(part.jobs(part.items)[0]!, 'test-x', exitCode, { scenarios });
+    assert.deepEqual([verdict, unpassed], expected);
+  }
+});
+
 test('a planted defect that was missed fails, and one whose run was inconclusive gets another attempt', async () => {
   const after = (verdict: string, code: number) =>
     evaluate(plantedDefectJob('x'), 'planted-x', code, { scenarios: [{ verdict }] });

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { resultsFolder } from '../../base/paths/user-folder.ts';
 import { isRetryForbidden } from '../../base/retry-rule.ts';
-import type { RunReport } from '../../suite/report/types.ts';
+import type { RunReport, ScenarioResult } from '../../suite/report/types.ts';
 import { type TestJob, type JobResult, type JobVerdict, nodeOptions, type TestPart } from './part.ts';
 import { jobWeights } from './weights.ts';
 
@@ -16,10 +16,20 @@ interface ScenarioPartOptions
     Pick<TestJob, 'weight' | 'minutes'> {
   /** Further options of `conformance`. */
   readonly options?: readonly string[];
+  /** The known issue that a scenario must detect, by the scenario's id. The part fails if such a scenario passes. */
+  readonly detects?: Detections;
 }
 
+type Detections = ReadonlyMap<string | null | undefined, string>;
+
 /** A `conformance` run whose results go to `test-results/test-<name>`. Its items are features or scenario ids. */
-export function scenarioPart({ weight, minutes, options = [], ...part }: ScenarioPartOptions): TestPart {
+export function scenarioPart({
+  weight,
+  minutes,
+  options = [],
+  detects = new Map(),
+  ...part
+}: ScenarioPartOptions): TestPart {
   const jobOf = (items: readonly string[]): TestJob => {
     // A rerun gets its own folder, so that it does not overwrite the first run's evidence.
     const run = `test-${part.name}${items === part.items ? '' : '-rerun'}`;
@@ -34,7 +44,7 @@ export function scenarioPart({ weight, minutes, options = [], ...part }: Scenari
       minutes,
       command: process.execPath,
       args: () => [...conformance, ...items, ...parallel, ...options, '--name', run],
-      evaluate: (exitCode, _, startedMs) => resultOf(exitCode, run, startedMs),
+      evaluate: (exitCode, _, startedMs) => resultOf(exitCode, run, startedMs, detects),
     };
   };
   return { ...part, jobs: (items) => [jobOf(items)] };
@@ -52,16 +62,26 @@ function reportSince(run: string, startedMs: number): RunReport | null {
   return report.startedMs >= startedMs ? report : null;
 }
 
-function resultOf(exitCode: number, run: string, startedMs: number): JobResult {
+function resultOf(runExitCode: number, run: string, startedMs: number, detects: Detections): JobResult {
   const report = reportSince(run, startedMs);
-  if (report === null) return { verdict: exitCode === 3 ? 'not set up' : 'failed' };
+  if (report === null) return { verdict: runExitCode === 3 ? 'not set up' : 'failed' };
   const { scenarios, left = 0 } = report;
   if (left > 0) return { verdict: 'failed' };
 
   const having = (...wanted: string[]) => scenarios.filter((scenario) => wanted.includes(scenario.verdict));
+  const isDetection = ({ id, verdict, knownIssues = [] }: ScenarioResult) =>
+    verdict === 'deviates' && knownIssues.join() === detects.get(id);
+  const failed = [
+    ...having('fail', 'deviates').filter((scenario) => !isDetection(scenario)),
+    ...having('pass').filter(({ id }) => detects.has(id)),
+  ];
+  const open = having('inconclusive');
+  const isExplained = runExitCode === 1 && scenarios.some(isDetection);
+  const otherwise = isExplained ? (open.length > 0 ? 2 : 0) : runExitCode;
+  const exitCode = failed.length > 0 ? 1 : otherwise;
   return {
     verdict: exitCode === 2 && isRetryForbidden(report) ? 'failed' : (verdicts[exitCode] ?? 'failed'),
-    unpassed: having('fail', 'deviates', 'inconclusive').map(({ id, uri, line }) => id ?? `${uri}:${line}`),
+    unpassed: [...failed, ...open].map(({ id, uri, line }) => id ?? `${uri}:${line}`),
     skipped: having('unsupported').map(
       () =>
         `not supported by this target or machine; the reasons are in ${path.relative(process.cwd(), reportFile(run))}`,
