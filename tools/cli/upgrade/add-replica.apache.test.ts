@@ -15,6 +15,8 @@ test('a replica of Apache RocketMQ joins an upgraded group that has deleted old 
 
 test('on 5.5.1 the replica joins too, and the rehearsal finds that a disconnected master loses messages', {
   skip,
+  // The third replica can stay with the disconnected master, and the rehearsal then waits minutes for it to rejoin.
+  timeout: 900_000,
 }, async (t) => {
   const { failover } = await rehearseThirdReplica(t, ['--from', '5.5.1', '--to', '5.5.1', '--no-way-back'], true);
   t.diagnostic(JSON.stringify(failover));
