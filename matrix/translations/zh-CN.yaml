@@ -4137,3 +4137,59 @@
   "{0} 不再向 {1} 注册，因此询问该 NameServer 的客户端找不到它。"
 "Keep {0} in namesrvAddr until it is retired.":
   "在 {0} 下线之前，请把它保留在 namesrvAddr 中。"
+"When you forward a consumed message, build a new message.":
+  "转发已消费的消息时，请新建一条消息。"
+"Elect a slave manually only when mqadmin haStatus on the master shows that it is in sync.":
+  "只有在 Master 上运行 mqadmin haStatus 显示某个 Slave 已同步时，才手动选举它。"
+"Change brokerRole and brokerId in the file, and restart the broker.":
+  "在配置文件中修改 brokerRole 和 brokerId，然后重启 Broker。"
+"Send the mapping of a static topic to every broker of the group, including the slaves.":
+  "把静态 Topic 的映射发送给该组的每个 Broker，包括 Slave。"
+"Use a property instead of the flag.":
+  "用消息属性代替 flag。"
+"Restart the broker. It then reads the minimum offset from the queue itself.":
+  "重启 Broker，它随后会从队列本身读取最小位点。"
+"Let NTP slew the clock instead of stepping it.":
+  "让 NTP 平滑调整时钟，不要跳变。"
+"Back up config/delayOffset.json, and check the file before consumers resume.":
+  "备份 config/delayOffset.json，并在消费者恢复消费之前检查该文件。"
+"Make consumers ignore duplicate messages. A shorter transactionOpBatchInterval (3000 by default) reduces their number.":
+  "让消费者忽略重复消息。缩短 transactionOpBatchInterval（默认 3000）可以减少重复。"
+"Set appendTopicForTimerDeleteKey=true until those messages are past their delivery time.":
+  "设置 appendTopicForTimerDeleteKey=true，直到这些消息都过了投递时间。"
+"Remove disappearTimeAfterStart, or keep it below 90000.":
+  "删除 disappearTimeAfterStart，或让它小于 90000。"
+"Keep controllerHeartBeatTimeoutMills well above 5000 on every broker (10000 is the default). Then the second request succeeds.":
+  "在每个 Broker 上让 controllerHeartBeatTimeoutMills 明显大于 5000（默认 10000），这样第二次请求就会成功。"
+"List the controllers' addresses in controllerAddr, and set fetchControllerAddrByDnsLookup=false.":
+  "在 controllerAddr 中列出各 Controller 的地址，并设置 fetchControllerAddrByDnsLookup=false。"
+"Kill a replaced master that cannot reach the controllers, so that it does not unregister.":
+  "如果已被替换的 Master 连不上 Controller，请强制终止它，以免它注销自己。"
+"Restart the broker when it answers every send with \"system busy\" although it has no load.":
+  "如果 Broker 没有负载，却对每次发送都返回 \"system busy\"，请重启它。"
+"Lower registerBrokerTimeoutMills, which limits the delay; for example to 3000, if a registration with all your topics takes less than that.":
+  "调低 registerBrokerTimeoutMills，它决定延迟的上限；例如，若带上全部 Topic 的一次注册用时不到 3000 毫秒，可设为 3000。"
+"Set haHousekeepingInterval on every broker to the longest stall that you accept, but above haSendHeartbeatInterval (5000).":
+  "在每个 Broker 上把 haHousekeepingInterval 设为你能接受的最长停顿时间，但要大于 haSendHeartbeatInterval（5000）。"
+"Turn split registration off before you change the permission of a broker.":
+  "修改 Broker 的权限之前，先关闭分批注册。"
+"Add 1 in dashboards and alerts.":
+  "在监控面板和告警中加 1。"
+"Do not probe the HA port, and restart a master whose slaves reconnect often.":
+  "不要探测 HA 端口；如果某个 Master 的 Slave 频繁重连，请重启该 Master。"
+"Run updateColdDataFlowCtrGroupConfig with -b for every broker of the group, and again after a broker restarts.":
+  "对该组的每个 Broker 运行带 -b 的 updateColdDataFlowCtrGroupConfig，Broker 重启后再运行一次。"
+"Write each change into the configuration file of every controller too.":
+  "把每项修改也写入每个 Controller 的配置文件。"
+"Stop brokers with mqshutdown. Delivery is not affected, and you can still look up a message by the offsetMsgId that its producer received.":
+  "用 mqshutdown 停止 Broker。投递不受影响，仍可用生产者收到的 offsetMsgId 查找消息。"
+"Reset to an earlier time, such as one second before.":
+  "重置到更早的时间，例如提前一秒。"
+"Set messageIndexSafe=true; startup after a crash then takes longer. Delivery is not affected, and you can still look up messages by offsetMsgId.":
+  "设置 messageIndexSafe=true，崩溃后的启动会因此变慢。投递不受影响，仍可用 offsetMsgId 查找消息。"
+"Look the message up by its offsetMsgId. Delivery is not affected.":
+  "用 offsetMsgId 查找该消息。投递不受影响。"
+"Clone the offsets of each topic separately.":
+  "按 Topic 分别克隆位点。"
+"Stop the consumers before you reset their offsets. When they start, they ask for the offsets, which the slaves copy.":
+  "重置位点之前先停止消费者。它们启动时会查询位点，而 Slave 会复制这些位点。"

@@ -65,18 +65,11 @@ const ofPlans = inLanguage('zh-CN', () => [
 ])
   .flat(4)
   .filter(isUntranslated);
-/**
- * A runbook can name any issue, and gives the details of those that lose messages, grant access, stop a group or
- * affect a rollback.
- */
+/** A runbook can name any issue, and give its advice. */
 const ofIssues = knownIssues()
-  .flatMap(({ title, usage, trigger, harm, avoid, hits }) => {
-    const details =
-      harm === 'lost' || harm === 'exposed' || harm === 'stopped' || hits.during === 'way-back'
-        ? [avoid?.text, ...Object.values(avoid?.procedures ?? {})]
-        : [];
-    return [title, trigger, usage?.condition, usage?.effect].concat(details);
-  })
+  .flatMap(({ title, usage, trigger, avoid }) =>
+    [title, trigger, usage?.condition, usage?.effect, avoid?.text].concat(Object.values(avoid?.procedures ?? {})),
+  )
   .filter((text) => text !== undefined);
 
 test('every marked text, plan, known issue and rule title has a translation, and every translation is in use', () => {
