@@ -76,9 +76,10 @@ function resultOf(runExitCode: number, run: string, startedMs: number, detects: 
     ...having('pass').filter(({ id }) => detects.has(id)),
   ];
   const open = having('inconclusive');
-  const isExplained = runExitCode === 1 && scenarios.some(isDetection);
-  const otherwise = isExplained ? (open.length > 0 ? 2 : 0) : runExitCode;
-  const exitCode = failed.length > 0 ? 1 : otherwise;
+  let exitCode = runExitCode;
+  if (failed.length > 0) exitCode = 1;
+  // A detection makes the run exit with 1, which hides the result of the other scenarios.
+  else if (runExitCode === 1 && scenarios.some(isDetection)) exitCode = open.length > 0 ? 2 : 0;
   return {
     verdict: exitCode === 2 && isRetryForbidden(report) ? 'failed' : (verdicts[exitCode] ?? 'failed'),
     unpassed: [...failed, ...open].map(({ id, uri, line }) => id ?? `${uri}:${line}`),

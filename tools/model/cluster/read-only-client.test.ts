@@ -61,6 +61,5 @@ test('the client limits the number of requests per second', async (t) => {
   client.admit([address]);
   const begunMs = performance.now();
   await Promise.all(Array.from({ length: 11 }, () => ask(RequestCode.GET_BROKER_CONFIG)));
-  // Ten gaps of 10 ms lie between the requests, but a timer can expire a few ms early.
-  assert.ok(performance.now() - begunMs > 90);
+  assert.ok(performance.now() - begunMs >= 99);
 });

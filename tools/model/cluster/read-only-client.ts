@@ -95,10 +95,10 @@ export class ReadOnlyClient implements AsyncDisposable {
   #enqueueRequest<T>(address: string, ask: () => Promise<T>): Promise<T> {
     const before = this.#requestQueues.get(address) ?? Promise.resolve();
     const turn = before.then(async () => {
-      const nowMs = performance.now();
-      const atMs = Math.max(nowMs, this.#nextMs);
+      const atMs = Math.max(performance.now(), this.#nextMs);
       this.#nextMs = atMs + this.#gapMs;
-      if (atMs > nowMs) await delay(atMs - nowMs);
+      // A timer can expire a few ms early.
+      while (performance.now() < atMs) await delay(atMs - performance.now());
       return await ask();
     });
     this.#requestQueues.set(
