@@ -11,8 +11,9 @@ export const heavyFileWeights: Readonly<Record<string, number>> = {
   // This file runs a dozen JVMs at a time.
   '**/runbook/checks/checks.apache.test.ts': jobWeights.machine,
   '**/pasted/two-groups.apache.test.ts': jobWeights.machine,
-  // This file measures pauses, which are reported as unknown on an overloaded machine.
+  // These files measure pauses, which are reported as unknown on an overloaded machine.
   'tools/cli/conformance/conformance-program.apache.test.ts': jobWeights.machine,
+  'tools/cli/testing/verdicts/conformance.long.test.ts': jobWeights.machine,
   '**/*.apache.test.ts': jobWeights.core,
   // These files run several clusters at a time.
   'tools/lab/upgrade/scenarios/round-trip.long.test.ts': jobWeights.machine,

@@ -80,6 +80,16 @@ test('fixed-roles-to-users loses an added account unless it copies the accounts 
   );
 });
 
+test('a rollback that succeeds still reports the failure of its plan', async () => {
+  await using folder = await temporaryFolder();
+  const plan = writePlanWithout('fixed-roles-to-users', ['copy accounts', 'offsets copied'], folder.path);
+  await using started = await startTrial(plan, 1, folder.path);
+  const trial = started.subject;
+  await trial.run();
+  await assert.rejects(trial.rollBack(), /The run failed at step .*refuses the account switchlab-added/);
+  await trial.assertRolledBack();
+});
+
 test('a loss in an upgrade names the broker that acknowledged each message', async () => {
   await using folder = await temporaryFolder();
   await using started = await startTrial('master-slave-slave-first', 1, folder.path, true);
