@@ -100,12 +100,19 @@ async function findAvailableParts(
  * Returns true if Maven failed because an artifact is missing or forbidden. Throws `SetupError` for any other failure.
  */
 export function isArtifactUnavailable({ text }: MavenResult, version: string): true {
-  const reasons = text.split('\n').filter((line) => line.includes('Failed to execute goal'));
-  const notThere = /Could not find artifact|was not found in|status(?: code)?: 403|403 Forbidden/;
+  const reasons = text.split('Failed to execute goal').slice(1).flatMap(reasonsOfFailure);
+  const notThere = /Could not find artifact|was not found in|status(?: code)?: 403|403 Forbidden/i;
   if (reasons.length > 0 && reasons.every((reason) => notThere.test(reason))) return true;
   throw new SetupError(
     `Maven could not fetch Apache RocketMQ ${version}:\n${text.trim().slice(0, 1000)}\n${mavenNetworkRemedy}`,
   );
+}
+
+/** Maven 3.10 gives each reason on an indented line. Maven 3.8 gives one reason, on the failure's first line. */
+function reasonsOfFailure(failure: string): string[] {
+  const lines = failure.split('\n');
+  const indented = lines.filter((line) => line.startsWith('[ERROR] \t'));
+  return indented.length > 0 ? indented : lines.slice(0, 1);
 }
 
 /**

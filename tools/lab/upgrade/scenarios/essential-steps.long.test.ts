@@ -72,21 +72,16 @@ for (const [name, groups] of [
 for (const name of ['access-control', 'elected-roles-to-users'])
   test(`${name} keeps an account that is added during the upgrade`, () => rehearse(name, 1));
 
-test('fixed-roles-to-users loses an added account unless it copies the accounts again', async () => {
-  // Without the waits for offsets, the test takes a minute less.
-  await assert.rejects(
-    rehearse('fixed-roles-to-users', 1, 'copy accounts', 'offsets copied'),
-    /refuses the account switchlab-added/,
-  );
-});
-
-test('a rollback that succeeds still reports the failure of its plan', async () => {
+test('fixed-roles-to-users loses an added account unless it copies the accounts, and a rollback does not hide that', async () => {
   await using folder = await temporaryFolder();
+  // Without the waits for offsets, the test takes a minute less.
   const plan = writePlanWithout('fixed-roles-to-users', ['copy accounts', 'offsets copied'], folder.path);
   await using started = await startTrial(plan, 1, folder.path);
   const trial = started.subject;
   await trial.run();
-  await assert.rejects(trial.rollBack(), /The run failed at step .*refuses the account switchlab-added/);
+  const failure = /The run failed at step .*refuses the account switchlab-added/;
+  assert.throws(() => trial.assertEveryStepHeld(), failure);
+  await assert.rejects(trial.rollBack(), failure);
   await trial.assertRolledBack();
 });
 
