@@ -13,7 +13,7 @@ import { pomText } from './pom.ts';
 
 const skip = await skipWithout('java', 'mvn');
 
-test('a missing or forbidden artifact is told from a failing repository', { skip }, async () => {
+test('a missing or forbidden artifact counts as unavailable, and a server error does not', { skip }, async () => {
   await using folder = await temporaryFolder();
   process.env.XDG_CACHE_HOME = path.join(folder.path, 'cache');
   await using server = createServer(({ url }, response) => {
